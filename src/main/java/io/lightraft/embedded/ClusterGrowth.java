@@ -26,13 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the nodes that {@code lightraft.nodes} names to the cluster, and corrects their addresses. So a single application
- * becomes a cluster. Only the leader does this, and it leaves out nodes that an operator has removed. A new member gets no
- * vote before it has all data.
+ * Adds the nodes listed in {@code lightraft.nodes} to the cluster, and corrects their addresses. This is how a single
+ * instance grows into a cluster. Only the leader does it, and it skips nodes that an operator has removed. A new member
+ * gets no vote until it has all the data.
  */
 final class ClusterGrowth implements AutoCloseable {
 
-    /** Before the index of a node that an operator has taken out. */
+    /** The registry prefix that marks a node as removed by an operator. The node's index follows it. */
     static final String REMOVED = "removed/";
 
     private static final Logger log = LoggerFactory.getLogger(ClusterGrowth.class);
@@ -45,12 +45,16 @@ final class ClusterGrowth implements AutoCloseable {
     private final Supplier<Map<String, String>> registry;
     private final ScheduledExecutorService looks;
 
-    /** Who waits to change the schema, or does, and since when that has not changed. */
+    /** The registry entries of the schema lock, as last seen. {@link #turnsNanos} is when they last changed. */
     private Map<String, String> turns = Map.of();
 
     private long turnsNanos;
 
-    /** @param registry short texts that the cluster stores */
+    /**
+     * Starts checking the members once a second.
+     *
+     * @param registry supplies the cluster's registry: short texts by name
+     */
     ClusterGrowth(
             int node,
             Supplier<@Nullable Replica<?>> replica,
@@ -84,7 +88,7 @@ final class ClusterGrowth implements AutoCloseable {
             Member known = members.get(wanted.nodeId());
             boolean differs = known == null || !known.rpcAddress().equals(wanted.rpcAddress());
             if (differs
-                    && wanted.nodeId() != status.nodeId() // whose address can't change while it leads
+                    && wanted.nodeId() != status.nodeId() // the leader's own address can't change
                     && !registry.get().containsKey(REMOVED + wanted.nodeId())) {
                 add(now, wanted);
                 return; // one at a time
@@ -92,7 +96,10 @@ final class ClusterGrowth implements AutoCloseable {
         }
     }
 
-    /** Who changes the schema renews its turn; what stays the same is of somebody who died. */
+    /**
+     * Whether some instance holds or awaits the schema lock. Live instances renew their entries, so entries that stay
+     * unchanged belong to dead ones.
+     */
     private boolean schemaChanges() {
         Map<String, String> now = new HashMap<>(registry.get());
         now.keySet().removeIf(name -> !name.startsWith(ClusterLock.PREFIX));
@@ -105,8 +112,8 @@ final class ClusterGrowth implements AutoCloseable {
     }
 
     /**
-     * Waits while this node leads, and others that are there have no vote yet: a change of the members ends transactions, and
-     * migrations don't try again.
+     * Waits while this node leads and other reachable nodes have no vote yet. A membership change ends open
+     * transactions, and migrations don't retry.
      */
     void await(Duration timeout) {
         Deadline deadline = Deadline.in(timeout);

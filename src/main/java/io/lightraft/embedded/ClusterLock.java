@@ -17,17 +17,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A lock that one instance of the application holds at a time, made of short texts that the cluster stores. It is Lamport's
- * bakery algorithm: each instance takes a number above all others, and waits for those with lower ones.
+ * A lock that one instance of the application holds at a time, built on the cluster's registry. It is Lamport's bakery
+ * algorithm: each instance takes a number above all others, and waits for the instances with lower numbers.
  *
- * <p>An instance that holds or waits writes its text anew every two seconds. One that has died is passed over when its text
- * stays the same while this one has written its own a few times, for which there has to be a leader. Thread-safe; threads of
- * one instance hold it together.
+ * <p>An instance that holds or awaits the lock rewrites its registry entry every two seconds, as a heartbeat. Another
+ * instance counts as dead, and is skipped, if its entry stays the same while this instance writes several heartbeats.
+ * Writing needs a leader, so time without a leader doesn't count.
+ *
+ * <p>Thread-safe. The threads of one instance share the lock.
  */
 final class ClusterLock {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterLock.class);
-    /** Before the index of a node that holds it or waits. */
+    /** The registry prefix for a node that holds or awaits the lock. The node's index follows it. */
     static final String PREFIX = "turn/";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -47,9 +49,11 @@ final class ClusterLock {
     private @Nullable ScheduledExecutorService beats;
 
     /**
-     * @param node the index of this one
-     * @param registry as this node knows it
-     * @param beatMillis how often to give a sign of life
+     * Creates this instance's side of the lock.
+     *
+     * @param node this node's index
+     * @param registry supplies the registry as this node knows it
+     * @param beatMillis the time between heartbeats
      */
     ClusterLock(int node, Supplier<Map<String, String>> registry, Registrar registrar, int beatMillis) {
         this.node = node;
@@ -58,14 +62,14 @@ final class ClusterLock {
         this.beatMillis = beatMillis;
     }
 
-    /** Waits for its turn. */
+    /** Waits until this instance holds the lock. */
     synchronized void lock() {
         if (holders++ > 0) {
             return;
         }
         try {
             number = 0;
-            write(); // "is about to take a number"
+            write(); // number 0 means "about to take a number"
             number = 1 + highest();
             write();
             awaitTurn();
@@ -77,7 +81,7 @@ final class ClusterLock {
         }
     }
 
-    /** Gives it up, whoever still holds it here. */
+    /** Releases the lock, even if other threads of this instance still hold it. */
     synchronized void release() {
         if (holders > 0) {
             holders = 1;
@@ -137,7 +141,7 @@ final class ClusterLock {
         long written = System.nanoTime();
         for (Integer before = before(silent); before != null; before = before(silent)) {
             try {
-                Thread.sleep(POLL_MILLIS); // this instance's other threads wait for the same
+                Thread.sleep(POLL_MILLIS); // other threads of this instance need the same lock anyway
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new StartupException("interrupted while node " + before + " changed the schema");
@@ -155,7 +159,7 @@ final class ClusterLock {
             Silence silence = silent.get(other);
             if (silence != null && silence.text.equals(text) && isDead(silence)) {
                 registrar.register(
-                        PREFIX + other, null, TIMEOUT); // or everybody would wait for it again, at each start
+                        PREFIX + other, null, TIMEOUT); // or every start would wait for this dead node again
             }
         });
     }
@@ -164,7 +168,7 @@ final class ClusterLock {
         return beat - silence.sinceBeat >= DEAD_BEATS;
     }
 
-    /** Another node whose turn comes first; null when there is none. */
+    /** Returns another live node whose turn comes before this one's, or null if there is none. */
     private @Nullable Integer before(Map<Integer, Silence> silent) {
         for (Map.Entry<Integer, String> other : others().entrySet()) {
             Silence known = silent.get(other.getKey());

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
 
-    /** Nodes of another name are refused, so it has to be the same in all applications. */
+    /** The cluster name. Nodes refuse peers with another name, so it must be the same in all instances. */
     private static final String NAME = "embedded";
 
     private static final String FILE_PREFIX = "lightraft";
@@ -33,7 +33,7 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
     private static final String ALL_ADDRESSES = "0.0.0.0";
     private static final int MAX_PORT = 65_535;
 
-    /** A node that is alone asks nobody, and an application shall not wait for its start. */
+    /** Short timings for a single node. It has no peers to wait for, and should not delay the application's start. */
     private static final RaftTimings ALONE = new RaftTimings(50, 200, RaftTimings.DEFAULT.logEntries());
 
     static EmbeddedCluster of(LightraftProperties properties) {
@@ -131,7 +131,7 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
     }
 
     private static NodeConfig node(int index, HostPort address, LightraftProperties properties) {
-        // A name may not be known to the machine itself yet, as with a new pod.
+        // Listen on all addresses: the machine may not be able to resolve its own name yet, as in a new pod.
         HostPort rpc = new HostPort(address.isLoopback() ? address.host() : ALL_ADDRESSES, address.port());
         HostPort http = port(properties, properties.httpPort(), "lightraft.http-port");
         HostPort advertisedHttp = new HostPort(http.isWildcard() ? address.host() : http.host(), http.port());

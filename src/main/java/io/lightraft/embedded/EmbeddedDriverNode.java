@@ -37,8 +37,10 @@ final class EmbeddedDriverNode implements LocalNode {
     private final BooleanSupplier changesSchema;
 
     /**
-     * @param engine the node's; null while it does not run
-     * @param changesSchema whether the application does so now
+     * Creates the driver's view of the node.
+     *
+     * @param engine supplies the node's SQL engine, or null while the node is not running
+     * @param changesSchema whether the application is changing its schema right now
      */
     EmbeddedDriverNode(
             Supplier<@Nullable SqlEngine> engine,
@@ -114,7 +116,7 @@ final class EmbeddedDriverNode implements LocalNode {
         void run() throws IOException;
     }
 
-    /** A session of the application. */
+    /** One of the application's sessions on the node. */
     private final class Stream implements Session {
 
         private final ClientStream stream;
@@ -138,10 +140,10 @@ final class EmbeddedDriverNode implements LocalNode {
             try {
                 request.run();
             } catch (IOException e) {
-                stream.cancel(); // the program has gone, and ends the session
+                stream.cancel(); // the program stopped reading, and will end the session
             } catch (RuntimeException e) {
                 refusal = error(stream.error(e));
-            } catch (Error e) { // of memory, mostly; whoever waits has to hear of it
+            } catch (Error e) { // usually out of memory; the waiting program must be told
                 refusal = error(stream.error(new IllegalStateException(e)));
             }
             free();
@@ -210,7 +212,7 @@ final class EmbeddedDriverNode implements LocalNode {
         }
     }
 
-    /** The node's answers in the driver's words. */
+    /** Translates the node's answers into the driver's types. */
     private record Steps(LocalNode.Sink sink) implements StepSink {
 
         @Override

@@ -52,7 +52,7 @@ public final class EmbeddedNode implements AutoCloseable {
     private final int index;
     private final List<Member> members;
     private volatile @Nullable ClusterGrowth growth;
-    /** Each connection wants it; null while the node does not run. */
+    /** The node's SQL engine, cached because every connection needs it. Null while the node is not running. */
     private volatile @Nullable SqlEngine engine;
 
     private final Node node;
@@ -63,14 +63,15 @@ public final class EmbeddedNode implements AutoCloseable {
     private final DataSource dataSource;
     private final AtomicInteger schemaChangers = new AtomicInteger();
     private volatile @Nullable ReplicaStatus last;
-    /** Null where there is nobody else. */
+    /** The lock for schema changes, or null if this is the only instance. */
     private final @Nullable ClusterLock schemaChanges;
 
     /**
-     * Does not start yet.
+     * Creates the node without starting it.
      *
-     * @param onFailure told once when the node can't go on by itself; must not wait for it to end
-     * @throws StartupException when the properties make no sense, in words for whoever has written them
+     * @param onFailure called once if the node fails and can't recover by itself. It must not wait for the node to
+     *     stop.
+     * @throws StartupException if the properties are invalid. The message is meant for the person who wrote them.
      */
     public EmbeddedNode(LightraftProperties properties, Consumer<Throwable> onFailure) {
         startTimeout = properties.startTimeout();
@@ -92,7 +93,9 @@ public final class EmbeddedNode implements AutoCloseable {
                 : new ClusterLock(index, this::registry, this::register, ClusterLock.BEAT_MILLIS);
     }
 
-    /** What other instances ask, for the port between the nodes. */
+    /**
+     * Returns a context with the handler for calls from other instances, which arrive on the port between the nodes.
+     */
     private ApplicationContext questions() {
         GenericApplicationContext context = new GenericApplicationContext();
         context.registerBean(
@@ -101,7 +104,7 @@ public final class EmbeddedNode implements AutoCloseable {
         return context;
     }
 
-    /** Short texts that the cluster stores for its nodes, by name. */
+    /** Returns the cluster's registry: short texts by name. It is empty while the node is not running. */
     private Map<String, String> registry() {
         SqliteStateMachine machine = node.part(SqliteStateMachine.class);
         return machine == null ? Map.of() : machine.registry();
@@ -116,8 +119,8 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Waits until no other instance of the application changes the schema, and keeps them from it. {@link #endSchemaChange}
-     * has to follow. The starter does so for Flyway, Liquibase, Hibernate and scripts.
+     * Waits until no other instance of the application is changing the schema, and keeps the others from starting to.
+     * {@link #endSchemaChange} must follow. The starter does this for Flyway, Liquibase, Hibernate and SQL scripts.
      */
     public void beginSchemaChange() {
         if (schemaChanges != null) {
@@ -134,9 +137,9 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Starts it, and waits for a leader.
+     * Starts the node and waits for a leader.
      *
-     * @throws StartupException when it can't start, or there is no leader in time; it does not run then
+     * @throws StartupException if the node can't start, or there is no leader in time. The node is stopped then.
      */
     public void start() {
         if (node.part(SqlEngine.class) == null) {
@@ -186,15 +189,18 @@ public final class EmbeddedNode implements AutoCloseable {
         }
     }
 
-    /** Connections to it, which wait or fail while it does not run, and say why. The same object for all starts. */
+    /**
+     * Returns the node's DataSource, which stays the same object across restarts. While the node is not ready, its
+     * connections wait, or fail with the reason.
+     */
     public DataSource dataSource() {
         return dataSource;
     }
 
     /**
-     * The same with other properties of the driver, {@code level=none} say.
+     * Returns a DataSource with other driver properties, such as {@code level=none}.
      *
-     * @throws StartupException when one of them has a value that makes no sense
+     * @throws StartupException if a property is unknown or has an invalid value
      */
     public DataSource dataSource(Map<String, String> driverProperties) {
         Properties driver = new Properties();
@@ -207,12 +213,12 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Takes a node out of the cluster for as long as an operator wants.
+     * Removes a node from the cluster. It stays out until an operator adds it again.
      *
-     * @throws ReplicaException when it was not done, or may not have been
+     * @throws ReplicaException if the removal failed or its outcome is unknown
      */
     public void remove(int nodeId, Duration timeout) {
-        register(ClusterGrowth.REMOVED + nodeId, "", timeout); // first, or the leader would take it in again
+        register(ClusterGrowth.REMOVED + nodeId, "", timeout); // first, or the leader would add it again
         try {
             leaderCalls.run(LeaderCalls.Kind.REMOVE, nodeId, timeout);
         } catch (ReplicaException e) {
@@ -224,9 +230,9 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Takes one in again.
+     * Adds a removed node to the cluster again.
      *
-     * @throws ReplicaException when it was not done, or may not have been
+     * @throws ReplicaException if the change failed or its outcome is unknown
      */
     public void add(int nodeId, Duration timeout) {
         if (members.stream().noneMatch(member -> member.nodeId() == nodeId)) {
@@ -238,21 +244,23 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Lets another node lead.
+     * Transfers leadership to the given node.
      *
-     * @throws ReplicaException when it was not done, or may not have been
+     * @throws ReplicaException if the transfer failed or its outcome is unknown
      */
     public void lead(int nodeId, Duration timeout) {
         leaderCalls.run(LeaderCalls.Kind.LEAD, nodeId, timeout);
     }
 
-    /** What it knows of itself and the cluster; null when it does not run. */
+    /** Returns what the node knows about itself and the cluster, or null if it is not running. */
     public @Nullable ReplicaStatus status() {
         Replica<?> replica = node.part(Replica.class);
         return replica == null ? null : replica.status();
     }
 
-    /** The same for those who watch it: of one that does not run, what was known last. */
+    /**
+     * Returns the status for monitoring. If the node is not running, this is the last known status, marked as failed.
+     */
     public ReplicaStatus lastStatus() {
         ReplicaStatus now = status();
         if (now != null) {
@@ -266,12 +274,15 @@ public final class EmbeddedNode implements AutoCloseable {
         return before.failed("it was stopped");
     }
 
-    /** One of its parts; null when it does not run. */
+    /** Returns the node's component of this type, or null if the node is not running. */
     public <T> @Nullable T part(Class<T> type) {
         return node.part(type);
     }
 
-    /** Hands a leadership over, answers what is under way, and leaves its files to others. {@link #start} works again. */
+    /**
+     * Stops the node. It hands over leadership, answers pending requests and releases its files. {@link #start} may be
+     * called again.
+     */
     public void stop() {
         if (schemaChanges != null && status() != null) {
             schemaChanges.release();

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs operations that only the leader can do. An instance that doesn't lead sends them to the leader's, over the port
+ * Runs operations that only the leader can do. An instance that doesn't lead forwards them to the leader, over the port
  * between the nodes. Thread-safe.
  */
 final class LeaderCalls {
 
-    /** Where it is asked. */
+    /** The HTTP path on which the leader accepts these calls. */
     static final String PATH = "/raft/embedded";
 
     private static final Duration SPARE = Duration.ofSeconds(2);
@@ -34,8 +34,10 @@ final class LeaderCalls {
     private record Call(Kind kind, int nodeId, long timeoutMillis) {}
 
     /**
-     * @param failure null when it was done
-     * @param unknown whether it may be done yet
+     * The leader's answer to a call.
+     *
+     * @param failure the error message, or null on success
+     * @param unknown whether the outcome is unknown, so that the operation may still take effect
      */
     private record Answer(@Nullable String failure, boolean unknown) {
 
@@ -46,7 +48,7 @@ final class LeaderCalls {
         }
     }
 
-    /** One of the node's parts; null while the node does not run. */
+    /** Looks up a component of the node. Gives null while the node is not running. */
     interface Parts {
         <T> @Nullable T part(Class<T> type);
     }
@@ -58,7 +60,11 @@ final class LeaderCalls {
         this.node = node;
     }
 
-    /** @throws ReplicaException when it was not done; {@link ReplicaException.OutcomeUnknown} when that is not known */
+    /**
+     * Runs an operation on the leader.
+     *
+     * @throws ReplicaException if it failed; {@link ReplicaException.OutcomeUnknown} if its outcome is unknown
+     */
     void run(Kind kind, int nodeId, Duration timeout) {
         Replica<?> replica = node.part(Replica.class);
         HttpTransport transport = node.part(HttpTransport.class);
@@ -94,7 +100,7 @@ final class LeaderCalls {
         }
     }
 
-    /** Answers another instance. */
+    /** Runs a call that another instance has forwarded, and returns the answer as JSON. */
     byte[] answer(byte[] question) throws IOException {
         Call call;
         try {

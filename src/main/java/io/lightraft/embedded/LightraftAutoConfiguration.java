@@ -14,8 +14,8 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 
 /**
- * Spring Boot's auto-configuration of an embedded node and its {@link DataSource}. The node has started and knows a leader
- * before any bean gets the DataSource, and stops after all that use it.
+ * Spring Boot's auto-configuration of an embedded node and its {@link DataSource}. The node has started and knows a
+ * leader before any bean gets the DataSource. It stops after all beans that use it.
  */
 @AutoConfiguration(beforeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
 @ConditionalOnProperty(name = "lightraft.enabled", matchIfMissing = true)

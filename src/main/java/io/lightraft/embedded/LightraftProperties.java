@@ -10,19 +10,22 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * An application's properties {@code lightraft.*}.
+ * An application's {@code lightraft.*} properties.
  *
  * @param directory where the node keeps its data
- * @param nodes {@code host:port} of each instance, in the same order everywhere; empty for one that is alone
- * @param node which of them this is: its place in the list, from 0, or its host's name; null for the machine's name
- * @param secretFile a file with the secret by which the nodes know each other; null on one machine
- * @param httpPort for SQL over HTTP; null for none
- * @param ncPort for people with nc; null for none
- * @param adminPasswordFile the password of the first user of those two ports; without it they listen on this machine alone
+ * @param nodes the {@code host:port} of each instance, in the same order everywhere; empty for a single instance
+ * @param node which of the nodes this is: its index in the list, from 0, or its host name; null to use the machine's
+ *     name
+ * @param secretFile a file with the secret by which the nodes authenticate each other; may be null if all run on one
+ *     machine
+ * @param httpPort the port for SQL over HTTP; null for none
+ * @param ncPort the port for SQL typed into nc; null for none
+ * @param adminPasswordFile a file with the password of the first user of those two ports; without it they listen only
+ *     on the loopback address
  * @param startTimeout how long the application waits for a leader when it starts
- * @param memory of the heap that the node may use; null for a quarter
- * @param upgradeAfter how long all nodes have to know a release's new rules until they come into force; the release before
- *     can't read the data from then on
+ * @param memory how much of the heap the node may use; null for a quarter
+ * @param upgradeAfter how long all nodes must have known a release's new rules before they come into force; from then
+ *     on the previous release can't read the data
  * @param jdbc properties of the driver, such as {@code level}
  */
 @ConfigurationProperties("lightraft")
@@ -46,7 +49,7 @@ public record LightraftProperties(
         jdbc = Map.copyOf(jdbc);
     }
 
-    /** A node that is alone, and opens no port. */
+    /** Returns the properties of a single node that keeps its data in this directory and opens no port. */
     public static LightraftProperties in(Path directory) {
         return new LightraftProperties(
                 directory,

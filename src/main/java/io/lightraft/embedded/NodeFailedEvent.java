@@ -3,8 +3,9 @@ package io.lightraft.embedded;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * The node of this application can't go on, because of its disk, say. Its DataSource fails from now on, and health is DOWN;
- * only a new start of the application helps. It comes on a thread of the node, and a listener must not wait for its end.
+ * Published when this application's node has failed for good, for example because of its disk. From then on its
+ * DataSource fails and health is DOWN, until the application is restarted. Listeners run on one of the node's threads,
+ * and must not wait for the node to stop.
  */
 public final class NodeFailedEvent extends ApplicationEvent {
 

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether the node can serve, and waits until it can. While it can, its status is read twice a second at most, as
- * every new connection asks.
+ * Checks whether the node is ready to serve, and waits until it is. Every new connection asks, so a positive answer is
+ * cached for half a second.
  */
 final class NodeReadiness {
 
@@ -21,17 +21,25 @@ final class NodeReadiness {
     private final Supplier<@Nullable ReplicaStatus> status;
     private volatile long readyNanos = System.nanoTime() - TRUST_NANOS;
 
-    /** @param status null while the node does not run */
+    /**
+     * Creates the check.
+     *
+     * @param status supplies the node's status, or null while the node is not running
+     */
     NodeReadiness(Supplier<@Nullable ReplicaStatus> status) {
         this.status = status;
     }
 
-    /** To be called when the node has not kept what it promised. */
+    /** Drops the cached answer. Call it when the node turns out not to be ready after all. */
     void mistrust() {
         readyNanos = System.nanoTime() - TRUST_NANOS;
     }
 
-    /** @return null once it is ready; else what it lacks, at once where no waiting helps */
+    /**
+     * Waits until the node is ready. Returns at once if waiting won't help.
+     *
+     * @return null if the node is ready, otherwise the reason why not
+     */
     @Nullable
     String await(Deadline deadline) {
         if (System.nanoTime() - readyNanos < TRUST_NANOS) {
@@ -52,7 +60,7 @@ final class NodeReadiness {
         }
     }
 
-    /** In words, and with the names of the nodes that it misses. */
+    /** Explains why the node is not ready, and names the nodes that it can't reach. */
     static String impediment(@Nullable ReplicaStatus status) {
         if (status == null) {
             return "the node of this application does not run";

@@ -5,8 +5,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Stops the node while its context is paused, as Spring does with those that a test may use again: another context may want
- * the folder. When the context closes it stops later, behind all beans that use the DataSource.
+ * Stops the node while its Spring context is paused, because another context may need the folder. Spring pauses
+ * contexts that a later test may reuse. When the context closes, the node stops later instead, after all beans that use
+ * the DataSource.
  */
 final class PausedNode implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
 
@@ -18,7 +19,7 @@ final class PausedNode implements SmartLifecycle, ApplicationListener<ContextClo
         this.node = node;
     }
 
-    /** Before everything else, and so the last to stop. */
+    /** Returns the lowest phase, so that the node starts first and stops last. */
     @Override
     public int getPhase() {
         return Integer.MIN_VALUE;

@@ -10,8 +10,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Lets one instance at a time run its migrations when several start at once. Flyway has no lock for SQLite, and two that
- * create the same table both fail. All of these do their work while Spring initializes them.
+ * Lets one instance at a time run its migrations when several start at once. Flyway has no lock for SQLite, and two
+ * instances that create the same table both fail. All migration tools do their work while Spring initializes their
+ * beans, so the lock is held for that time.
  */
 final class SchemaChangesInTurn implements BeanPostProcessor {
 
@@ -25,7 +26,9 @@ final class SchemaChangesInTurn implements BeanPostProcessor {
     private static final Set<String> ALWAYS =
             Set.of("org.springframework.boot.flyway.autoconfigure.FlywayMigrationInitializer", LIQUIBASE);
 
-    /** Spring Boot's own, which is there for each DataSource, and runs {@code schema.sql} when it is told to. */
+    /**
+     * The name of Spring Boot's own script initializer. It always exists, but runs {@code schema.sql} only if told to.
+     */
     private static final String SCHEMA_SQL = "dataSourceScriptDatabaseInitializer";
 
     private final ConfigurableListableBeanFactory beans;
@@ -45,7 +48,10 @@ final class SchemaChangesInTurn implements BeanPostProcessor {
                 environment.getProperty("spring.liquibase.database-change-log-lock-table", "DATABASECHANGELOGLOCK");
     }
 
-    /** Each one that takes a turn for nothing keeps the start of all instances waiting. */
+    /**
+     * Whether initializing this bean may change the schema. Taking the lock needlessly delays the start of all
+     * instances.
+     */
     private boolean changesSchema(Object bean, String name) {
         return isOneOf(ALWAYS, bean)
                 || isOneOf(Set.of(SCRIPTS), bean) && (schemaSqlChanges || !name.equals(SCHEMA_SQL))
@@ -53,7 +59,10 @@ final class SchemaChangesInTurn implements BeanPostProcessor {
                 || isOneOf(Set.of(HIBERNATE), bean) && hibernateChanges;
     }
 
-    /** As in {@code @Bean(initMethod = "migrate")}. Spring Boot's own leaves it to the class above. */
+    /**
+     * Whether a Flyway bean migrates in its init method, as with {@code @Bean(initMethod = "migrate")}. Spring Boot's
+     * own Flyway bean leaves that to FlywayMigrationInitializer.
+     */
     private boolean migratesByItself(String name) {
         return beans.containsBeanDefinition(name)
                 && beans.getMergedBeanDefinition(name).getInitMethodName() != null;
@@ -68,8 +77,8 @@ final class SchemaChangesInTurn implements BeanPostProcessor {
     }
 
     /**
-     * Liquibase has a lock of its own in a table, for which it waits five minutes and then gives up. Whoever holds it now was
-     * killed, as nobody else changes the schema.
+     * Releases Liquibase's own lock, a row in a table. Liquibase would wait five minutes for it and then give up. No
+     * other instance is changing the schema now, so whoever holds that lock was killed.
      */
     void freeLiquibase(EmbeddedNode node) {
         JdbcTemplate db = new JdbcTemplate(node.dataSource());

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads on which an embedded node runs SQL. A thread that becomes free spins for a moment, since waking it would take
- * longer than a short query. Only a few do so at once, and they yield to others.
+ * The threads on which an embedded node runs SQL. A thread that becomes free spins for a moment, since waking it would
+ * take longer than a short query. Only a few threads spin at once, and they yield to other threads.
  */
 final class SqlThreads {
 
@@ -30,7 +30,7 @@ final class SqlThreads {
                 new DaemonThreads(node, "sql"));
     }
 
-    /** Whether threads without work are kept for a while: those of a stopped node would keep its classes. */
+    /** Sets whether idle threads are kept for a while. Those of a stopped node would keep its classes loaded. */
     void keepIdle(boolean kept) {
         threads.setKeepAliveTime(kept ? IDLE_SECONDS : 0, TimeUnit.SECONDS);
     }
@@ -46,7 +46,7 @@ final class SqlThreads {
         threads.execute(new Worker(task));
     }
 
-    /** What a thread does until nothing comes for a while. */
+    /** Runs tasks on one thread, until no new task arrives while it spins. */
     private final class Worker implements Runnable {
 
         private volatile @Nullable Runnable next;

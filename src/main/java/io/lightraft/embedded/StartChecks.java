@@ -15,13 +15,13 @@ final class StartChecks {
 
     private StartChecks() {}
 
-    /** Looks at folders and ports before anything is started. */
+    /** Checks folders and ports before anything is started. */
     static void check(EmbeddedCluster cluster) {
         NodeConfig own = cluster.own();
         DriverConfig driver = cluster.config().driver();
         Preflight.checkWritable("data", driver.directory(), "lightraft.directory");
         Preflight.checkOwnFiles(driver, own.index());
-        if (!cluster.ports().isEmpty()) { // whose web server needs one
+        if (!cluster.ports().isEmpty()) { // the web server needs a temporary folder
             Preflight.checkWritable("temporary", Path.of(System.getProperty("java.io.tmpdir")), "-Djava.io.tmpdir=DIR");
         }
         for (Port port : cluster.ports()) {
@@ -33,7 +33,10 @@ final class StartChecks {
         }
     }
 
-    /** The failure as a {@link StartupException}; as it is when only its stack trace tells more. */
+    /**
+     * Turns a known failure into a {@link StartupException}. An unexpected one is returned as it is, for its stack
+     * trace.
+     */
     static RuntimeException inWords(RuntimeException failure, NodeConfig own) {
         StartupFailure known = StartupFailure.of(failure, own);
         return known.unexpected() ? failure : new StartupException(known.line());

@@ -4,7 +4,7 @@ import io.lightraft.config.StartupException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Tells why the application's node did not start, without a stack trace. */
+/** Reports why the application's node did not start, without a stack trace. */
 final class StartFailureAnalyzer extends AbstractFailureAnalyzer<StartupException> {
 
     @Override

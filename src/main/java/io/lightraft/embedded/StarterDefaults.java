@@ -6,7 +6,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/** Sets {@link SqliteDefaults} where the node's DataSource is the application's. */
+/** Applies {@link SqliteDefaults}, unless the application's properties name another database. */
 final class StarterDefaults implements EnvironmentPostProcessor {
 
     @Override

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays a newer version of the rules after an upgrade, so that the application can go back to the release before. The
- * cluster stores since when all nodes know a version, as its leader may change.
+ * Delays a new version of the rules after an upgrade, so that the application can still go back to the previous
+ * release. The time since which all nodes have known a version is kept in the registry, because the leader may change.
  */
 final class UpgradeDelay implements IntPredicate {
 
@@ -32,7 +32,9 @@ final class UpgradeDelay implements IntPredicate {
         this.threads = threads;
     }
 
-    /** Whether a version that all nodes know may come into force. Asked by the leader now and then; must not wait. */
+    /**
+     * Whether a version that all nodes know may come into force. The leader asks now and then, so this must not block.
+     */
     @Override
     public boolean test(int version) {
         if (delay.isZero()) {

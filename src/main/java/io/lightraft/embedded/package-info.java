@@ -1,6 +1,6 @@
 /**
- * The cluster within an application: a node in its process, and the driver's way to it. {@link
- * io.lightraft.embedded.EmbeddedNode} is the object; the rest makes a Spring Boot starter of it.
+ * Runs a node inside an application's process, and connects the JDBC driver to it. {@link
+ * io.lightraft.embedded.EmbeddedNode} is the main class; the rest turns it into a Spring Boot starter.
  */
 @NullMarked
 package io.lightraft.embedded;

@@ -11,21 +11,22 @@ import org.jspecify.annotations.Nullable;
 /** Collects the results of several statements of one request in memory. */
 final class Answers {
 
-    /** Of those that succeeded, in their order. */
+    /** The outcomes of the statements that succeeded, in order. */
     final List<Outcome> outcomes = new ArrayList<>();
 
-    /** Of the first one that failed. */
+    /** The error of the first statement that failed, or null if none did. */
     @Nullable
     ServerError failure;
 
-    /** Whether the node said that there is no transaction any more. */
+    /** Whether the node reported that no transaction is open after the statements. */
     boolean outside;
 
     /**
      * Reads a reply to its end.
      *
-     * @param reply at the first step that ran
-     * @param firstStep of the statements; what stands around them gives no outcome
+     * @param reply the reply, positioned at the first step that ran
+     * @param firstStep the step of the first statement. Steps that the driver added around the statements give no
+     *     outcome.
      */
     void read(Reply reply, int firstStep, int count) throws IOException {
         do {

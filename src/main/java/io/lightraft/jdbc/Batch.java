@@ -17,12 +17,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a JDBC batch. Outside of a transaction it becomes a single write of the cluster, done completely or not at all. A
- * very large batch goes in several requests, each text once.
+ * Runs a JDBC batch. Outside a transaction, a batch of writes is applied completely or not at all. A very large batch
+ * is split into several requests.
  */
 final class Batch {
 
-    /** Well below what a node accepts. */
+    /** The size at which a batch is split into several requests. Well below what a node accepts. */
     private static final long MAX_CHARS = 8 << 20;
 
     private final Session session;
@@ -36,7 +36,7 @@ final class Batch {
         this.call = call;
     }
 
-    /** @return what each statement gave */
+    /** Runs the batch and returns the outcome of each statement. */
     List<Outcome> run() throws SQLException {
         session.lock.lock();
         try {
@@ -73,7 +73,11 @@ final class Batch {
         }
     }
 
-    /** @param undone whether what came before the failure was done as little */
+    /**
+     * Wraps a failure in the exception that JDBC specifies for batches.
+     *
+     * @param undone whether the statements before the failure were rolled back too
+     */
     private BatchUpdateException failure(SQLException e, boolean undone) {
         long[] counts = undone
                 ? new long[0]
@@ -81,7 +85,7 @@ final class Batch {
         return new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), counts, e);
     }
 
-    /** A PRAGMA or VACUUM among them means nothing within a transaction. */
+    /** Runs each statement on its own. For a batch with a PRAGMA or VACUUM, which may not work inside a transaction. */
     private void oneByOne() throws SQLException {
         for (BoundStatement statement : statements) {
             if (SqlKind.of(statement.sql()) == SqlKind.READ) {
@@ -138,7 +142,7 @@ final class Batch {
         }
     }
 
-    /** So that the texts don't travel again with each row. */
+    /** Stores the SQL of the last statement on the node, so that later requests don't repeat it for each row. */
     private void store(Map<String, Integer> stored) throws SQLException {
         String sql = statements.get(statements.size() - 1).sql();
         if (stored.isEmpty()) {
@@ -168,14 +172,17 @@ final class Batch {
         }
     }
 
-    /** Only within a transaction: the answer to a batch that is a write by itself came whole. */
+    /**
+     * Marks the transaction as lost because its reply broke off. Outside a transaction this can't happen: the reply to
+     * a batch that commits by itself is received in full first.
+     */
     private SQLException broken(IOException e) {
         SQLException lost = Errors.lost(String.valueOf(e.getMessage()), e);
         session.loseWithStream(Risk.IN_TRANSACTION, lost);
         return lost;
     }
 
-    /** All that the statements have returned. */
+    /** Joins the rows that the statements returned into one result. */
     static Rows rows(List<Outcome> outcomes) throws SQLException {
         List<Column> columns = List.of();
         List<@Nullable Object[]> all = new ArrayList<>();

@@ -13,26 +13,29 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Decides which transactions begin as IMMEDIATE, so that they wait for the write lock at once. It learns from earlier ones.
+ * Decides which transactions begin as IMMEDIATE, and so wait for the write lock right away. It learns this from earlier
+ * transactions.
  *
- * <p>One that reads, and writes what others have written since, fails and has to be tried again. One that holds the turn while
- * it only reads keeps all others from writing. Programs are regular, so the first statement of a transaction tells what will
- * come: if transactions that began with it usually wrote, and soon, the next one begins IMMEDIATE. Those that begin with a
- * new statement at the same moment wait for what the first of them does, or all but one would fail. And one that has failed is
- * IMMEDIATE when its thread tries it again. Nothing depends on this being right but the time it takes. Shared by all
- * connections to a cluster, and thread-safe.
+ * <p>A DEFERRED transaction fails and must be retried if it reads, others write, and then it writes. An IMMEDIATE
+ * transaction that only reads blocks all other writers. Programs repeat themselves, so the first statement predicts the
+ * rest: if transactions that began with it usually wrote soon, the next one begins IMMEDIATE.
+ *
+ * <p>When several transactions begin with the same unknown statement at once, the others wait to see what the first
+ * does. Otherwise all but one would fail. A transaction that failed begins IMMEDIATE when its thread retries it.
+ *
+ * <p>A wrong guess only costs time. Shared by all connections to a cluster, and thread-safe.
  */
 final class BeginModes {
 
-    /** A longer wait for the first write would keep others from writing for nothing. */
+    /** How quickly the first write must come to count as soon. A longer wait would block other writers for nothing. */
     private static final long SOON_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** The first transaction of a kind may take so much longer, as the program has just started. */
+    /** How many times longer the first transaction of a kind may take, since the program has just started. */
     private static final int FIRST = 10;
 
     private static final int MAX_STATEMENTS = 1_000;
 
-    /** What the newest transaction weighs against those before it. */
+    /** The weight of the newest transaction in the moving average. */
     private static final double NEWEST = 0.2;
 
     private static final Map<List<Host>, BeginModes> CLUSTERS = new ConcurrentHashMap<>();
@@ -41,13 +44,13 @@ final class BeginModes {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition learned = lock.newCondition();
 
-    /** New statements whose first transaction has not written yet, nor ended. */
+    /** Statements seen for the first time, whose transaction has neither written nor ended yet. */
     private final Set<String> open = new HashSet<>();
 
-    /** By their first statement, the transactions that came too late to write, and that their threads will try again. */
+    /** For each thread, the first statement of a transaction that came too late to write. The thread will retry it. */
     private final Map<Thread, String> tooLate = new WeakHashMap<>();
 
-    /** The share of transactions that wrote soon, by their first statement; the one not used for longest first. */
+    /** The share of transactions that wrote soon, by their first statement. Least recently used first. */
     private final Map<String, Double> writers = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Double> eldest) {
@@ -63,7 +66,10 @@ final class BeginModes {
         this.soonNanos = soonNanos;
     }
 
-    /** Whether a transaction that begins with this statement should be IMMEDIATE. */
+    /**
+     * Returns whether a transaction that begins with this statement should be IMMEDIATE. May wait to see what another
+     * transaction with the same first statement does.
+     */
     boolean writesSoon(String firstSql) {
         lock.lock();
         try {
@@ -76,14 +82,14 @@ final class BeginModes {
             }
             return writers.getOrDefault(firstSql, 0.0) > 0.5;
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // whoever sends something will see it
+            Thread.currentThread().interrupt(); // the code that sends the request will see it
             return false;
         } finally {
             lock.unlock();
         }
     }
 
-    /** Takes note that a transaction that {@link #writesSoon} was asked about didn't begin. */
+    /** Records that a transaction did not begin after {@link #writesSoon} was asked about it. */
     void forget(String firstSql) {
         lock.lock();
         try {
@@ -94,7 +100,7 @@ final class BeginModes {
         }
     }
 
-    /** Takes note that this thread's transaction can't write, as others have written since it began to read. */
+    /** Records that this thread's transaction can't write, because others have written since it began to read. */
     void cameTooLate(String firstSql) {
         lock.lock();
         try {
@@ -104,7 +110,11 @@ final class BeginModes {
         }
     }
 
-    /** @param nanos from the answer to the first statement until the first write; -1 if there was none */
+    /**
+     * Records how soon a transaction that began with this statement wrote.
+     *
+     * @param nanos the time from the answer to the first statement until the first write, or -1 if it never wrote
+     */
     void learn(String firstSql, long nanos) {
         lock.lock();
         try {

@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement with its values.
+ * A statement with its parameter values.
  *
- * @param values as SQLite has them: a Long, Double, String, byte[] or null for each parameter
+ * @param values a Long, Double, String, byte[] or null for each parameter
  */
 record BoundStatement(String sql, List<@Nullable Object> values) {
 

@@ -17,17 +17,23 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the certificates that the driver trusts, by the URL's properties. */
+/** Chooses the certificates that the driver trusts, according to the URL's properties. */
 final class Certificates {
 
     private record Read(FileTime changed, SSLSocketFactory factory) {}
 
-    /** Read again only when the file changes; connections share sessions of TLS so. */
+    /**
+     * One socket factory per certificate file, so that connections share TLS sessions. Reloaded when the file changes.
+     */
     private static final Map<Path, Read> FILES = new ConcurrentHashMap<>();
 
     private Certificates() {}
 
-    /** @param file of certificates in PEM; null for those that Java trusts */
+    /**
+     * Returns a socket factory that trusts the certificates in a file.
+     *
+     * @param file a PEM file, or null for the certificates that Java trusts by default
+     */
     static SSLSocketFactory socketFactory(@Nullable String file) throws SQLException {
         if (file == null || file.isEmpty()) {
             return (SSLSocketFactory) SSLSocketFactory.getDefault();

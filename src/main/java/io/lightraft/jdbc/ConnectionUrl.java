@@ -34,12 +34,17 @@ final class ConnectionUrl {
     private final ClusterAddress cluster;
     private final ZoneId zone;
 
-    /** @param info goes before what stands in the URL; names that are not ours are somebody else's, and left alone */
+    /**
+     * Parses a URL.
+     *
+     * @param info properties that override those in the URL. Unknown names are ignored, since they may be meant for
+     *     somebody else.
+     */
     ConnectionUrl(String text, Properties info) throws SQLException {
         this(text, info, null);
     }
 
-    /** Of a node in this process. */
+    /** Creates the URL of a node in this process. */
     ConnectionUrl(LocalNode node, Properties info) throws SQLException {
         this(PREFIX + LOCAL, info, node);
     }
@@ -92,7 +97,7 @@ final class ConnectionUrl {
         }
     }
 
-    /** A plus stays one: people write passwords as they are. */
+    /** Decodes percent escapes. A plus stays a plus, because people write passwords without escaping them. */
     private static String decoded(String value) throws SQLException {
         try {
             return java.net.URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
@@ -127,7 +132,7 @@ final class ConnectionUrl {
                 return new Host(name.isEmpty() ? DEFAULT_HOST : name.replaceAll("[\\[\\]]", ""), port);
             }
         } catch (NumberFormatException e) {
-            // told below
+            // reported below
         }
         throw wrong("'" + host + "' in the URL has no port between 1 and 65535 behind its colon");
     }
@@ -155,7 +160,7 @@ final class ConnectionUrl {
         return new SQLNonTransientConnectionException(message + ".", "08001");
     }
 
-    /** As it was given. */
+    /** Returns the URL as it was given. */
     String text() {
         return text;
     }
@@ -164,7 +169,7 @@ final class ConnectionUrl {
         return cluster;
     }
 
-    /** In which moments are written as texts. */
+    /** Returns the time zone in which instants are written as text. */
     ZoneId zone() {
         return zone;
     }

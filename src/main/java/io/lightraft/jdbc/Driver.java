@@ -12,30 +12,31 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JDBC driver of Lightraft. It is found by its URL, which names some or all nodes of a cluster:
+ * The JDBC driver of Lightraft. Its URL names some or all nodes of a cluster:
  *
  * <pre>{@code
  * Connection connection = DriverManager.getConnection("jdbc:lightraft://db1:4001,db2:4001,db3:4001/");
  * }</pre>
  *
- * <p>Each connection takes the next node, and goes on at another one when that is gone. Properties stand behind a question
- * mark, {@code …/?user=app&password=secret&ca=tls/ca.crt}, or are given as {@link Properties}:
+ * <p>Connections use the nodes in turn, and switch to another node when theirs is gone. Properties follow a question
+ * mark, as in {@code …/?user=app&password=secret&ca=tls/ca.crt}, or are given as {@link Properties}:
  *
  * <table>
  * <caption>Properties</caption>
  * <tr><th>name</th><th>default</th><th></th></tr>
  * <tr><td>user, password</td><td></td><td>to log in</td></tr>
  * <tr><td>token</td><td></td><td>to log in with a token instead</td></tr>
- * <tr><td>tls</td><td>false</td><td>encrypted connections, where Java trusts who signed the nodes' certificates</td></tr>
- * <tr><td>ca</td><td></td><td>a PEM file with the certificates to trust; means TLS</td></tr>
+ * <tr><td>tls</td><td>false</td><td>encrypts connections; Java must trust the nodes' certificates</td></tr>
+ * <tr><td>ca</td><td></td><td>a PEM file with the certificates to trust; implies TLS</td></tr>
  * <tr><td>connectTimeout</td><td>5000</td><td>milliseconds to wait for a node's first sign of life</td></tr>
- * <tr><td>socketTimeout</td><td>0</td><td>milliseconds to wait for the answer to a statement; 0 for as long as it takes</td></tr>
- * <tr><td>begin</td><td>auto</td><td>{@code immediate}: transactions wait for their turn to write when they begin; {@code
- *     deferred}: with their first write; {@code auto} learns which of them write</td></tr>
+ * <tr><td>socketTimeout</td><td>0</td><td>milliseconds to wait for a statement's answer; 0 for no limit</td></tr>
+ * <tr><td>begin</td><td>auto</td><td>when transactions take the write lock: {@code immediate} when they begin,
+ *     {@code deferred} at their first write; {@code auto} learns which transactions write</td></tr>
  * <tr><td>dates</td><td>text</td><td>{@code millis} to write dates and times as xerial's driver does</td></tr>
- * <tr><td>zone</td><td>UTC</td><td>in which moments are written as text</td></tr>
- * <tr><td>once</td><td>false</td><td>gives each write outside of a transaction a key, so that it can be sent again, and is done
- *     once, when an answer is lost</td></tr>
+ * <tr><td>zone</td><td>UTC</td><td>the time zone in which instants are written as text</td></tr>
+ * <tr><td>level</td><td>linearizable</td><td>how fresh reads outside transactions must be</td></tr>
+ * <tr><td>once</td><td>false</td><td>gives each write outside a transaction an idempotency key, so that it can be
+ *     resent after a lost answer and still runs only once</td></tr>
  * <tr><td>foreign_keys</td><td>on</td><td>whether foreign keys are enforced</td></tr>
  * </table>
  */
@@ -51,7 +52,7 @@ public final class Driver implements java.sql.Driver {
         }
     }
 
-    /** For {@link DriverManager}, and for pools that want a class. */
+    /** Creates the driver. Used by {@link DriverManager}, and by pools that are configured with a class name. */
     public Driver() {}
 
     private static String version() {
@@ -67,7 +68,7 @@ public final class Driver implements java.sql.Driver {
     /**
      * Connects to a node that is ready, and checks the login.
      *
-     * @return null for the URL of another driver
+     * @return the connection, or null if the URL is for another driver
      */
     @Override
     public @Nullable Connection connect(String url, @Nullable Properties info) throws SQLException {
@@ -101,7 +102,7 @@ public final class Driver implements java.sql.Driver {
         return versionPart(VERSION, 1);
     }
 
-    /** SQLite lacks some of what JDBC wants of a database. */
+    /** Returns false, because SQLite lacks some features that JDBC requires. */
     @Override
     public boolean jdbcCompliant() {
         return false;

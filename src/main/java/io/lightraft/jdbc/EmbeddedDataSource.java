@@ -24,8 +24,10 @@ public final class EmbeddedDataSource implements DataSource {
     private final ConnectionUrl urlForSchema;
 
     /**
-     * @param info the driver's properties, by their names in a URL
-     * @throws SQLException when one of them is not known, or has a value that makes no sense
+     * Creates a data source for the node.
+     *
+     * @param info the driver's properties, named as in a URL
+     * @throws SQLException if a property is unknown or has an invalid value
      */
     public EmbeddedDataSource(LocalNode node, Properties info) throws SQLException {
         this.node = node;
@@ -37,7 +39,10 @@ public final class EmbeddedDataSource implements DataSource {
         urlForSchema = new ConnectionUrl(node, immediate);
     }
 
-    /** By their names, which Spring Boot and environment variables write with other signs between the words. */
+    /**
+     * Maps the property names to the driver's spelling. Spring Boot and environment variables separate words
+     * differently.
+     */
     private static Properties known(Properties info) throws SQLException {
         Properties known = new Properties();
         for (String name : info.stringPropertyNames()) {
@@ -57,13 +62,13 @@ public final class EmbeddedDataSource implements DataSource {
         return name.replaceAll("[^A-Za-z]", "");
     }
 
-    /** Waits for a leader while there is none. */
+    /** Opens a connection. Waits while there is no leader. */
     @Override
     public Connection getConnection() throws SQLException {
         return LightraftConnection.open(node.changesSchema() ? urlForSchema : url);
     }
 
-    /** The same, as nobody has to log in to the own process. */
+    /** Opens a connection and ignores the credentials: a node in the same process needs no login. */
     @Override
     public Connection getConnection(@Nullable String user, @Nullable String password) throws SQLException {
         return getConnection();
@@ -76,12 +81,12 @@ public final class EmbeddedDataSource implements DataSource {
 
     @Override
     public void setLogWriter(@Nullable PrintWriter out) {
-        // It has nothing to say there.
+        // The driver writes no such log.
     }
 
     @Override
     public void setLoginTimeout(int seconds) {
-        // Nobody logs in.
+        // There is no login.
     }
 
     @Override

@@ -17,9 +17,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns errors into JDBC's exceptions. Their class and SQLState tell a program what to do: retry the transaction, correct a
- * value, or look first. A pool throws a connection away at 08xxx and 0A000, so only what is about the connection has such a
- * state.
+ * Turns errors into JDBC exceptions. The class and the SQLState tell a program what to do: retry the transaction,
+ * correct a value, or first check whether the write happened. Pools discard a connection on 08xxx and 0A000, so only
+ * connection errors get such a state.
  */
 final class Errors {
 
@@ -29,13 +29,13 @@ final class Errors {
     static final int BUSY = 5;
     private static final int CONSTRAINT = 19;
 
-    /** SQLite's primary codes, from 1. */
+    /** The names of SQLite's primary result codes, in order, starting at code 1. */
     private static final List<String> PRIMARY = List.of(
             ("ERROR INTERNAL PERM ABORT BUSY LOCKED NOMEM READONLY INTERRUPT IOERR CORRUPT NOTFOUND FULL CANTOPEN PROTOCOL"
                             + " EMPTY SCHEMA TOOBIG CONSTRAINT MISMATCH MISUSE NOLFS AUTH FORMAT RANGE NOTADB")
                     .split(" "));
 
-    /** What makes an extended code of CONSTRAINT, from 1. */
+    /** The suffixes of SQLite's extended CONSTRAINT codes, in order, starting at 1. */
     private static final List<String> CONSTRAINTS =
             List.of("CHECK COMMITHOOK FOREIGNKEY FUNCTION NOTNULL PRIMARYKEY TRIGGER UNIQUE VTAB ROWID PINNED DATATYPE"
                     .split(" "));
@@ -82,7 +82,7 @@ final class Errors {
         return new SQLIntegrityConstraintViolationException(message, state, code);
     }
 
-    /** Of a request that got no answer, or was refused as a whole, and surely did nothing. */
+    /** Returns the exception for a request that certainly had no effect: it got no answer, or was refused entirely. */
     static SQLException notDone(IOException e) {
         if (e instanceof RefusedException refused) {
             return of(refused.error());
@@ -102,7 +102,7 @@ final class Errors {
         return new SQLTimeoutException("The time was over before the answer had come.", "57014", 9, e);
     }
 
-    /** Of a query whose answer ended in the middle: the program may have rows of it already. */
+    /** Returns the exception for a query whose answer broke off. The program may already have some of its rows. */
     static SQLException cutOff(IOException e) {
         return e instanceof NodeException none && none.reason() == NodeException.Reason.BROKEN
                 ? new SQLTransientConnectionException(
@@ -118,14 +118,14 @@ final class Errors {
         return new SQLNonTransientConnectionException(message, "08007", cause);
     }
 
-    /** Of a write whose answer was lost. */
+    /** Returns the exception for a write whose answer was lost, so that its outcome is unknown. */
     static SQLException unanswered(IOException e) {
         return unknown(
                 "Outcome unknown: " + e.getMessage() + ". It may or may not have been done; look before you repeat it.",
                 e);
     }
 
-    /** A transaction that can't go on. */
+    /** Returns the exception for a transaction that can't continue. */
     static SQLException lost(String why, @Nullable Throwable cause) {
         return new SQLTransactionRollbackException(
                 "The transaction is lost, and nothing of it was done: " + why

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of a statement while the node sends them, and behind them the state of the transaction. */
+/** Reads the rows of a statement as the node sends them, and then the state of the transaction. */
 final class IncomingRows implements Rows.Source {
 
     private static final long MAX_BYTES = 1 << 20;
@@ -25,8 +25,10 @@ final class IncomingRows implements Rows.Source {
     private @Nullable Long insertedRowid;
 
     /**
-     * @param reply at the statement whose rows these are
-     * @param change what kind of statement it is, if that may begin or end the transaction
+     * Creates a reader for the rows of one statement.
+     *
+     * @param reply the reply, positioned at that statement
+     * @param change the kind of the statement if it may begin or end a transaction, otherwise null
      */
     IncomingRows(Session session, Reply reply, @Nullable SqlKind change, Risk risk) {
         this.session = session;
@@ -77,7 +79,9 @@ final class IncomingRows implements Rows.Source {
         return failure;
     }
 
-    /** Within a transaction the rest has to be read, as the transaction ends with its stream. */
+    /**
+     * Discards the remaining rows. Inside a transaction they must still be read, since closing the stream would end it.
+     */
     @Override
     public void stop() throws SQLException {
         if (inTransaction) {
@@ -88,12 +92,12 @@ final class IncomingRows implements Rows.Source {
         }
     }
 
-    /** Reads to the end of the answer, which frees the stream, and takes note of what it says about the transaction. */
+    /** Reads the answer to its end, which frees the stream, and records what it says about the transaction. */
     void finish() throws SQLException {
         boolean outside = false;
         try {
             while (reply.nextRow() != null) {
-                // Nobody wants it.
+                // Discard the row.
             }
             error = reply.error();
             changedRows = reply.changedRows();
@@ -113,7 +117,7 @@ final class IncomingRows implements Rows.Source {
         }
     }
 
-    /** Once it is finished: what went wrong with the statement. */
+    /** Returns the statement's error, or null if it succeeded. Valid once the answer is finished. */
     @Nullable
     ServerError error() {
         return error;
@@ -123,7 +127,11 @@ final class IncomingRows implements Rows.Source {
         return finished;
     }
 
-    /** @param rows null for a statement without a result */
+    /**
+     * Returns the statement's outcome.
+     *
+     * @param rows its rows, or null for a statement without a result
+     */
     Outcome outcome(@Nullable Rows rows) {
         return new Outcome(rows, changedRows, insertedRowid);
     }

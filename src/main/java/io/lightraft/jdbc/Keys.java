@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The generated keys that a program asked for. Without names it gets the last rowid, which costs nothing; with names a
- * RETURNING is added, which gives those of all rows. So it is without names, if an INSERT has several rows.
+ * The generated keys that a program asked for. Without column names it gets the last rowid, which costs nothing. With
+ * column names, or if an INSERT has several rows, a RETURNING clause is added, which gives the keys of all rows.
  *
- * @param columns empty for the rowid
- * @param wanted whether the program asked at all; the last rowid it gets in any case
+ * @param columns the names of the key columns, or empty for the rowid
+ * @param wanted whether the program asked for keys at all. It gets the last rowid in any case.
  */
 record Keys(List<String> columns, boolean wanted) {
 
@@ -26,7 +26,7 @@ record Keys(List<String> columns, boolean wanted) {
         return generatedKeys == Statement.RETURN_GENERATED_KEYS ? ROWIDS : NONE;
     }
 
-    /** By number there is only one that can be generated, which is the rowid. */
+    /** Returns the keys for columns given by index. The indexes are ignored: only the rowid can be generated. */
     static Keys of(int[] columns) {
         return ROWIDS;
     }
@@ -57,7 +57,9 @@ record Keys(List<String> columns, boolean wanted) {
         return false;
     }
 
-    /** Behind the last word of an INSERT; 0 for what is none, or returns something by itself. */
+    /**
+     * Returns the position after the last token of an INSERT, or 0 if the SQL is no INSERT or already has a RETURNING.
+     */
     private static int endOfInsert(String sql) {
         SqlScanner scanner = new SqlScanner(sql);
         int end = 0;
@@ -75,7 +77,9 @@ record Keys(List<String> columns, boolean wanted) {
         return end;
     }
 
-    /** The same statement if its keys need no RETURNING, else another one, whose rows are the keys. */
+    /**
+     * Returns a copy of the statement with a RETURNING clause for the keys, or the statement itself if it needs none.
+     */
     BoundStatement addTo(BoundStatement statement) {
         int end = wanted && (areColumns() || hasSeveralRows(statement.sql())) ? endOfInsert(statement.sql()) : 0;
         if (end == 0) {

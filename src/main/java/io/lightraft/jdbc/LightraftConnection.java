@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** A session of the cluster. Opening, resetting and closing one costs nothing, unless a transaction is open. */
+/** A JDBC connection to the cluster. Opening, resetting and closing it is cheap, unless a transaction is open. */
 final class LightraftConnection extends PlainConnection implements Schema, Zoned {
 
     private final ConnectionUrl url;
@@ -88,7 +88,7 @@ final class LightraftConnection extends PlainConnection implements Schema, Zoned
         return createStatement(type, concurrency);
     }
 
-    /** A result that can be scrolled becomes one that can't, as JDBC allows; one that can be written to is refused. */
+    /** Refuses updatable result sets. A scrollable one is downgraded to forward-only, as JDBC allows. */
     private static void checkResult(int concurrency) throws SQLException {
         if (concurrency != ResultSet.CONCUR_READ_ONLY) {
             throw Unsupported.because("Results can only be read. Ask for CONCUR_READ_ONLY, and send an UPDATE.");
@@ -202,7 +202,7 @@ final class LightraftConnection extends PlainConnection implements Schema, Zoned
         run("RELEASE " + sql(savepoint));
     }
 
-    /** Rolls back what is open. */
+    /** Closes the connection, and rolls back an open transaction. */
     @Override
     public void close() {
         session.close();
@@ -260,7 +260,7 @@ final class LightraftConnection extends PlainConnection implements Schema, Zoned
         return session.isReadOnly();
     }
 
-    /** All transactions are serializable, which is more than any other level promises; so each is accepted, and kept. */
+    /** Accepts and remembers any isolation level. Transactions are always serializable, which satisfies every level. */
     @Override
     public void setTransactionIsolation(int level) throws SQLException {
         checkOpen();
@@ -315,7 +315,7 @@ final class LightraftConnection extends PlainConnection implements Schema, Zoned
         return ResultSet.CLOSE_CURSORS_AT_COMMIT;
     }
 
-    /** The cluster keeps nothing of a client, so there is nothing to tell it. */
+    /** Ignores the property, because the cluster stores no client information. */
     @Override
     public void setClientInfo(String name, @Nullable String value) throws SQLClientInfoException {
         if (session.isClosed()) {
@@ -323,7 +323,7 @@ final class LightraftConnection extends PlainConnection implements Schema, Zoned
         }
     }
 
-    /** Without a login. */
+    /** Describes the connection without its credentials. */
     @Override
     public String toString() {
         return "connection to Lightraft at " + url.cluster();

@@ -30,7 +30,7 @@ import java.util.Calendar;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A prepared statement: a text whose parameters are sent with it each time. The node caches what it has prepared. */
+/** A prepared statement. Its SQL and parameters are sent together each time; the node caches what it has prepared. */
 final class LightraftPreparedStatement extends LightraftStatement implements PreparedStatement {
 
     private static final Object UNSET = new Object();
@@ -97,7 +97,10 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         return parameters;
     }
 
-    /** Asks a node, unless there is a result already. Null for a statement without one. */
+    /**
+     * Describes the result's columns, or returns null if the statement has no result. Asks a node, unless there is a
+     * result set already.
+     */
     @Override
     public @Nullable ResultSetMetaData getMetaData() throws SQLException {
         ResultSet result = getResultSet();
@@ -116,7 +119,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     private void set(int parameter, @Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         checkOpen();
-        parameters.isNullable(parameter); // which checks the number
+        parameters.isNullable(parameter); // throws if there is no such parameter
         values[parameter - 1] = Parameters.toSqlite(value, connection.moments(), calendar);
     }
 
@@ -140,7 +143,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         set(parameter, Parameters.toSqlite(value, type, connection.moments()));
     }
 
-    /** A number is not cut: SQLite keeps all of its digits. */
+    /** Sets a parameter and ignores the scale: the number is sent with all its digits. */
     @Override
     public void setObject(int parameter, @Nullable Object value, int type, int scale) throws SQLException {
         setObject(parameter, value, type);

@@ -38,7 +38,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A result, read once from its first row to its last. Rows of a large one come while they are read. */
+/** A forward-only result set. The rows of a large result arrive while the program reads them. */
 final class LightraftResultSet extends ResultSetByLabel {
 
     private final @Nullable Statement statement;
@@ -55,9 +55,11 @@ final class LightraftResultSet extends ResultSetByLabel {
     private boolean closed;
 
     /**
-     * @param statement whose result it is; null for what the driver tells by itself
-     * @param origin tells the tables of its columns
-     * @param maxRows 0 for all
+     * Creates a result set.
+     *
+     * @param statement the statement that produced it, or null for metadata that the driver produces itself
+     * @param origin finds the tables that the columns come from
+     * @param maxRows the most rows to return, or 0 for all
      */
     LightraftResultSet(
             @Nullable Statement statement,
@@ -251,7 +253,7 @@ final class LightraftResultSet extends ResultSetByLabel {
         return value == null ? null : new ByteArrayInputStream(Values.bytes(value));
     }
 
-    /** In UTF-8, which has the same bytes for ASCII. */
+    /** Returns the value as UTF-8, which has the same bytes as ASCII for ASCII text. */
     @Override
     public @Nullable InputStream getAsciiStream(int column) throws SQLException {
         return getBinaryStream(column);
@@ -301,7 +303,7 @@ final class LightraftResultSet extends ResultSetByLabel {
         }
     }
 
-    /** By the type that the column has in CREATE TABLE: a Date from a DATE, a Boolean from a BOOLEAN. */
+    /** Returns the value according to the column's declared type: a Date for DATE, a Boolean for BOOLEAN, and so on. */
     @Override
     public @Nullable Object getObject(int column) throws SQLException {
         Object value = value(column);
@@ -386,7 +388,7 @@ final class LightraftResultSet extends ResultSetByLabel {
         return statement == null ? 0 : statement.getFetchSize();
     }
 
-    /** A hint, and of no use any more: the rows are on their way. */
+    /** Ignores the hint, since the rows are already on their way. */
     @Override
     public void setFetchSize(int count) throws SQLException {
         if (count < 0) {

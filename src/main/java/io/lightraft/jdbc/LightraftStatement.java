@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** A JDBC statement: runs SQL, and keeps the result of the last run. */
 class LightraftStatement extends PlainStatement {
 
-    /** Rows to wait for without a fetch size, so that what goes wrong with a small query comes out of executeQuery. */
+    /**
+     * How many rows to wait for if no fetch size is set, so that executeQuery itself throws the errors of a small
+     * query.
+     */
     private static final int USUAL_ROWS = 1_000;
 
     private static final List<Column> ROWID = List.of(new Column("last_insert_rowid()", "INTEGER"));
@@ -31,7 +34,7 @@ class LightraftStatement extends PlainStatement {
     private long updateCount = -1;
     private long changedRows;
 
-    /** What is left of several statements in one text. */
+    /** The outcomes not yet handed to the program, when one SQL string had several statements. */
     private final Deque<Outcome> more = new ArrayDeque<>();
 
     private Keys keysWanted = Keys.NONE;
@@ -55,7 +58,7 @@ class LightraftStatement extends PlainStatement {
     /**
      * Runs a statement.
      *
-     * @return whether it gave rows
+     * @return whether it produced a result set
      */
     final boolean run(BoundStatement statement, Keys wanted) throws SQLException {
         forget();
@@ -86,7 +89,7 @@ class LightraftStatement extends PlainStatement {
                 if (wanted.areColumns() || withKeys == statement || e.getErrorCode() != Errors.ERROR) {
                     throw e;
                 }
-                withKeys = statement; // views, virtual tables and those WITHOUT ROWID return none
+                withKeys = statement; // views, virtual tables and WITHOUT ROWID tables have no rowid to return
                 outcome = execute(statement, call);
             }
             Rows rows = outcome.rows();
@@ -111,7 +114,7 @@ class LightraftStatement extends PlainStatement {
         return new LightraftResultSet(this, rows, origin, connection.moments(), maxRows, this::resultClosed);
     }
 
-    /** Goes to what the next statement of the same text gave, and tells whether these are rows. */
+    /** Moves to the outcome of the next statement in the same SQL string, and returns whether it is a result set. */
     private boolean nextResult() {
         Outcome next = more.poll();
         Rows rows = next == null ? null : next.rows();
@@ -120,7 +123,7 @@ class LightraftStatement extends PlainStatement {
         return rows != null;
     }
 
-    /** What the statement before has left. */
+    /** Discards the result set and the generated keys of the previous execution. */
     private void forget() throws SQLException {
         closeResult();
         keys = null;
@@ -139,7 +142,7 @@ class LightraftStatement extends PlainStatement {
     private static Rows rowids(List<Outcome> outcomes) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (Outcome outcome : outcomes) {
-            if (outcome.insertedRowid() != null && outcome.changedRows() > 0) { // else it is another one's
+            if (outcome.insertedRowid() != null && outcome.changedRows() > 0) { // otherwise the rowid is stale
                 rows.add(new Object[] {outcome.insertedRowid()});
             }
         }
@@ -273,12 +276,12 @@ class LightraftStatement extends PlainStatement {
         }
     }
 
-    /** What a prepared statement was asked for, for its batch. */
+    /** Sets which generated keys the batch of a prepared statement should return. */
     final void wantKeys(Keys wanted) {
         keysWanted = wanted;
     }
 
-    /** Those of the last INSERT, whether they were asked for or not. */
+    /** Returns the keys that the last INSERT generated, whether or not they were asked for. */
     @Override
     public ResultSet getGeneratedKeys() throws SQLException {
         checkOpen();
@@ -315,7 +318,7 @@ class LightraftStatement extends PlainStatement {
         return getMoreResults(CLOSE_CURRENT_RESULT);
     }
 
-    /** Of several statements in one text, each gives one. */
+    /** Moves to the next result. If one SQL string had several statements, each of them has a result. */
     @Override
     public boolean getMoreResults(int current) throws SQLException {
         checkOpen();
@@ -347,7 +350,7 @@ class LightraftStatement extends PlainStatement {
         return closed || connection.isClosed();
     }
 
-    /** Any thread: hangs up, and the node ends the statement. */
+    /** Cancels the running statement by closing its connection to the node. May be called from any thread. */
     @Override
     public void cancel() throws SQLException {
         checkOpen();
@@ -388,7 +391,7 @@ class LightraftStatement extends PlainStatement {
         return fetchSize;
     }
 
-    /** After how many rows a query gives its result to the program, while the others still come. */
+    /** Sets how many rows a query waits for before it returns its result set. The other rows arrive afterwards. */
     @Override
     public void setFetchSize(int rows) throws SQLException {
         fetchSize = (int) notNegative(rows, "A fetch size");

@@ -4,7 +4,11 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import org.jspecify.annotations.Nullable;
 
-/** @param name null for one that is made up */
+/**
+ * A savepoint in a transaction.
+ *
+ * @param name the name that the program gave it, or null if the driver makes one up from the id
+ */
 record NamedSavepoint(int id, @Nullable String name) implements Savepoint {
 
     @Override

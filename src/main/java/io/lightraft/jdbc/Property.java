@@ -32,14 +32,21 @@ enum Property {
     private final String form;
     private final String description;
 
-    /** @param form a pattern; empty for anything */
+    /**
+     * Defines a property.
+     *
+     * @param form a regular expression for the valid values, or empty to allow any
+     */
     Property(String standard, String form, String description) {
         this.standard = standard;
         this.form = form;
         this.description = description;
     }
 
-    /** As users write it: {@code connectTimeout}, but {@code foreign_keys}, as SQLite names it. */
+    /**
+     * Returns the name that users write: camel case as in {@code connectTimeout}, except for SQLite's {@code
+     * foreign_keys}.
+     */
     String key() {
         if (this == FOREIGN_KEYS) {
             return "foreign_keys";

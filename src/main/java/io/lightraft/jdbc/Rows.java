@@ -14,18 +14,19 @@ final class Rows {
 
     static final int ALL = Integer.MAX_VALUE;
 
-    /** Where the rest comes from. */
+    /** Supplies the rows that are not in memory yet. */
     interface Source {
 
         /**
-         * Puts more rows into the queue, at least one unless there are none.
+         * Adds more rows to the queue: at least one, unless none are left.
          *
-         * @param wanted how many, as long as they don't take too much memory; {@link #ALL} for all whatever they take
+         * @param wanted how many rows to add, as long as they don't take too much memory. {@link #ALL} adds all rows,
+         *     whatever their size.
          * @return whether there may be more
          */
         boolean fetch(Queue<@Nullable Object[]> rows, int wanted) throws SQLException;
 
-        /** Ends what is not wanted any more. */
+        /** Discards the remaining rows. */
         void stop() throws SQLException;
     }
 
@@ -34,14 +35,18 @@ final class Rows {
     private final ReentrantLock lock;
     private @Nullable Source source;
 
-    /** @param lock of whoever may take the rest into memory, as it needs the stream */
+    /**
+     * Creates rows that are still arriving from a node.
+     *
+     * @param lock the session's lock. The session may read the remaining rows into memory when it needs the stream.
+     */
     Rows(List<Column> columns, Source source, ReentrantLock lock) {
         this.columns = columns;
         this.source = source;
         this.lock = lock;
     }
 
-    /** All in memory. */
+    /** Creates rows that are all in memory. */
     Rows(List<Column> columns, Collection<@Nullable Object[]> rows) {
         this.columns = columns;
         this.lock = new ReentrantLock();
@@ -52,18 +57,18 @@ final class Rows {
         return columns;
     }
 
-    /** Whether nothing comes from the node any more. */
+    /** Whether no more rows will come from the node. */
     boolean areComplete() {
         return source == null;
     }
 
-    /** Takes more rows into memory, or {@link #ALL}. */
+    /** Reads up to this many more rows into memory, or {@link #ALL} of them. */
     void read(int wanted) throws SQLException {
         lock.lock();
         try {
             Source more = source;
             if (more != null) {
-                source = null; // whatever goes wrong, it is over
+                source = null; // if fetch throws, there are no more rows
                 source = more.fetch(ready, wanted) ? more : null;
             }
         } finally {
@@ -71,7 +76,7 @@ final class Rows {
         }
     }
 
-    /** The next row, which stays; null behind the last one. */
+    /** Returns the next row without consuming it, or null after the last row. */
     @Nullable
     Object @Nullable [] peek() throws SQLException {
         lock.lock();
@@ -85,7 +90,7 @@ final class Rows {
         }
     }
 
-    /** Null behind the last one. */
+    /** Returns the next row, or null after the last row. */
     @Nullable
     Object @Nullable [] next() throws SQLException {
         lock.lock();
@@ -96,7 +101,9 @@ final class Rows {
         }
     }
 
-    /** Takes the rest into memory, as its stream is needed. What goes wrong with it is told where the rows end. */
+    /**
+     * Reads the remaining rows into memory to free the stream. An error is thrown later, when the program reaches it.
+     */
     void takeRest() {
         try {
             read(ALL);
@@ -105,7 +112,7 @@ final class Rows {
         }
     }
 
-    /** The rest will never come, as the transaction is over. */
+    /** Records that the remaining rows will never come, because the transaction has ended. */
     void cutOff() {
         endWith(Errors.closed("The result has ended with its transaction, and"));
     }
@@ -122,12 +129,12 @@ final class Rows {
         };
     }
 
-    /** Ends what nobody will read any more, as its connection is closed. */
+    /** Closes the rows and ignores errors. Used when their connection is closed. */
     void abandon() {
         try {
             close();
         } catch (SQLException e) {
-            // Its stream is gone all the same.
+            // The stream is gone anyway.
         }
     }
 

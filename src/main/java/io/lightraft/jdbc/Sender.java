@@ -22,42 +22,42 @@ import org.jspecify.annotations.Nullable;
  *
  * <table>
  * <caption>After a lost answer</caption>
- * <tr><td>nothing was sent, or not all of it</td><td>sent to the next node</td></tr>
+ * <tr><td>the request was not sent completely</td><td>sent to the next node</td></tr>
  * <tr><td>{@link Risk#NONE}</td><td>sent again, once</td></tr>
- * <tr><td>{@link Risk#DONE_AT_ONCE}</td><td>outcome unknown; sent again if {@code once=true}, as it has a key then</td></tr>
+ * <tr><td>{@link Risk#DONE_AT_ONCE}</td><td>outcome unknown; with {@code once=true}, resent with its key</td></tr>
  * <tr><td>{@link Risk#DONE_ONE_BY_ONE}</td><td>outcome unknown</td></tr>
- * <tr><td>{@link Risk#IN_TRANSACTION}</td><td>the transaction is lost, and nothing of it was done</td></tr>
+ * <tr><td>{@link Risk#IN_TRANSACTION}</td><td>the transaction is lost, and had no effect</td></tr>
  * <tr><td>{@link Risk#COMMITS}</td><td>outcome unknown</td></tr>
  * </table>
  */
 final class Sender {
 
-    /** What it would do to run a request twice. */
+    /** What is at stake if a request runs twice. */
     enum Risk {
-        /** Nothing stays of it: it only reads, or begins a transaction, which ends with its stream. */
+        /** The request leaves nothing behind: it only reads, or begins a transaction, which ends with its stream. */
         NONE,
         DONE_AT_ONCE,
-        /** Several writes, which are no whole, and so can't have a key. */
+        /** The request has several writes that commit separately, so it can't have an idempotency key. */
         DONE_ONE_BY_ONE,
-        /** It goes on with what the stream has begun, and can't be sent to another one. */
+        /** The request continues the stream's transaction, and can't be sent on another stream. */
         IN_TRANSACTION,
-        /** The same, and everything depends on it. */
+        /** The request continues the stream's transaction and may commit it. */
         COMMITS;
 
         boolean goesOn() {
             return this == IN_TRANSACTION || this == COMMITS;
         }
 
-        /** Whether only the whole answer tells what was done. */
+        /** Whether the request may commit something. Then only the complete answer shows what was done. */
         boolean mayCommit() {
             return this == DONE_AT_ONCE || this == DONE_ONE_BY_ONE || this == COMMITS;
         }
     }
 
-    /** How long to send a write with a key again. */
+    /** How long to keep resending a write that has an idempotency key. */
     private static final long ONCE_MILLIS = 60_000;
 
-    /** For requests that never got away. */
+    /** How often to retry a request that could not be sent. */
     private static final int MAX_TRIES = 5;
 
     private static final long PAUSE_MILLIS = 100;
@@ -82,12 +82,12 @@ final class Sender {
         return stream;
     }
 
-    /** Leaves the stream to whoever reads from it, and begins another one. */
+    /** Starts a new stream, and leaves the old one to the result set that still reads from it. */
     void renew() {
         stream = HranaStream.to(url.cluster(), url.get(Property.LEVEL));
     }
 
-    /** Takes note of what is about to run, for {@link #abort}. */
+    /** Records the call that is about to run, so that {@link #abort} can cancel it. */
     void willRun(Call call) {
         running = call;
         if (aborted) {
@@ -95,7 +95,7 @@ final class Sender {
         }
     }
 
-    /** Ends what runs, and all that will, for any thread. */
+    /** Cancels the running call and all later ones. May be called from any thread. */
     void abort() {
         aborted = true;
         Call now = running;
@@ -104,14 +104,14 @@ final class Sender {
         }
     }
 
-    /** Makes sure that there is a stream, with this program's settings. */
+    /** Makes sure that there is a stream, and that it has the settings that the program made by PRAGMA. */
     void connect(Risk risk, Call call) throws IOException {
         willRun(call);
         stream.connect(risk.goesOn(), call);
         if (stream.isNew() && !settings.isEmpty()) {
             Reply reply = stream.run(settings.steps(), true, null, call);
             while (reply.nextStep()) {
-                // it has worked before
+                // Errors are not checked: these PRAGMAs have succeeded before.
             }
         }
     }
@@ -119,7 +119,7 @@ final class Sender {
     /**
      * Sends statements.
      *
-     * @return what the first of them gave, and the rest behind it
+     * @return the reply, positioned at the first statement
      */
     Reply send(List<Step> steps, Risk risk, Call call) throws SQLException {
         String key = risk == Risk.DONE_AT_ONCE && url.isOn(Property.ONCE) ? newKey() : null;
@@ -170,7 +170,9 @@ final class Sender {
         }
     }
 
-    /** Whether the node's answer leaves it to us to try again, elsewhere or on a new stream. */
+    /**
+     * Whether the node's answer allows a retry, on another node or a new stream. If so, gives up the current stream.
+     */
     private boolean isToBeRepeated(@Nullable ServerError error, Risk risk, boolean maySendAgain, boolean mayGoElsewhere)
             throws SQLException {
         if (error == null || risk.goesOn()) {
@@ -180,7 +182,7 @@ final class Sender {
             return true;
         } else if (error.is(ServerError.STREAM_EXPIRED) && !maySendAgain) {
             stream.close();
-            // What stands between us and the nodes may have sent it twice: then the first one was done.
+            // A proxy may have sent the request twice. Then the first copy was executed.
             throw Errors.unknown("Outcome unknown: " + error.message() + " Look whether it was done.", null);
         }
         boolean again = maySendAgain
@@ -192,17 +194,17 @@ final class Sender {
     }
 
     /**
-     * Commits the stream's transaction. When the answer is lost, another node is asked what became of it, by the key that the
-     * COMMIT had; so nothing stays unknown while a majority lives.
+     * Commits the stream's transaction. If the answer is lost, asks another node for the outcome, using the COMMIT's
+     * idempotency key. So the outcome is always known while a majority of the nodes is up.
      */
     void commit(Call call) throws SQLException {
         boolean interrupted = false;
-        boolean asks = false; // because the answer to the first request leaves it open
+        boolean asks = false; // true once the outcome is in doubt and we must ask for it
         String key = newKey();
         Deadline retryDeadline = Deadline.in(ONCE_MILLIS).or(call.deadline());
         try {
             for (int tries = 1; ; tries++) {
-                // On a virtual thread an interrupt closes the socket. It is put aside until the answer is there.
+                // On a virtual thread an interrupt closes the socket. So clear it now, and restore it at the end.
                 interrupted |= Thread.interrupted();
                 IOException lost = null;
                 try {
@@ -233,7 +235,7 @@ final class Sender {
             }
         } finally {
             if (asks) {
-                stream.close(); // it is one without this program's settings
+                stream.close(); // this stream lacks the program's settings
             }
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -245,7 +247,7 @@ final class Sender {
         ServerError error = null;
         while (reply.nextStep()) {
             while (reply.nextRow() != null) {
-                // There are none.
+                // COMMIT returns no rows.
             }
             error = reply.error();
         }

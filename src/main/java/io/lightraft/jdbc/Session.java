@@ -27,18 +27,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * outside of a transaction   [statement]
- * the first one in it        [BEGIN, statement]
- * the next ones              [statement]
+ * first in a transaction     [BEGIN, statement]
+ * later in a transaction     [statement]
  * </pre>
  *
- * Within a transaction a last step makes the node say when there is none any more.
+ * Inside a transaction, each request ends with an extra step that reveals whether the transaction is still open.
  */
 final class Session {
 
     private static final long GOODBYE_MILLIS = 5_000;
     private static final int MAX_ORIGINS = 100;
 
-    /** Holds while something is sent, or rows are read; nothing else blocks. */
+    /** Held while a request is sent or rows are read. Nothing else blocks. */
     final ReentrantLock lock = new ReentrantLock();
 
     final Sender sender;
@@ -57,10 +57,10 @@ final class Session {
         }
     };
 
-    /** What still comes on the stream. */
+    /** The result whose rows are still arriving on the current stream, or null. */
     private @Nullable Rows unread;
 
-    /** Results that still come on streams which other statements have left to them. */
+    /** Results whose rows are still arriving on old streams. Later statements have moved on to a new stream. */
     private final List<Rows> leftBehind = new ArrayList<>();
 
     Session(ConnectionUrl url) {
@@ -71,17 +71,21 @@ final class Session {
         timeoutMillis = (int) url.number(Property.SOCKET_TIMEOUT);
     }
 
-    /** @param seconds that the statement itself may take; 0 for as long as it takes */
+    /**
+     * Creates a call that ends at the query timeout or the network timeout, whichever is shorter.
+     *
+     * @param seconds the query timeout, or 0 for none
+     */
     Call call(int seconds) {
         return new Call(Deadline.in(seconds * 1000L).or(Deadline.in(timeoutMillis)));
     }
 
-    /** Finds a node that knows a leader, and this user. */
+    /** Finds a node that knows a leader and accepts this user's login. */
     void check(Call call) throws SQLException {
         lock.lock();
         try {
             sender.willRun(call);
-            if (!isReading()) { // else a node is just answering
+            if (!isReading()) { // otherwise a node is answering right now
                 sender.stream().check(transaction.isOpen(), call);
             }
         } catch (IOException e) {
@@ -96,15 +100,19 @@ final class Session {
     }
 
     /**
-     * Runs one statement, or several of which no result is wanted.
+     * Runs one statement, or several whose results are not needed.
      *
-     * @param rows how many to wait for; the others come while they are read
+     * @param rows how many rows to wait for. The others arrive while the program reads.
      */
     Outcome execute(BoundStatement statement, int rows, Call call) throws SQLException {
         return execute(statement, rows, call, !autoCommit);
     }
 
-    /** @param begins whether it begins a transaction where none is open */
+    /**
+     * Runs a statement.
+     *
+     * @param begins whether to begin a transaction if none is open
+     */
     private Outcome execute(BoundStatement statement, int rows, Call call, boolean begins) throws SQLException {
         SqlKind kind = SqlKind.of(statement.sql());
         lock.lock();
@@ -114,7 +122,7 @@ final class Session {
                     && SqlKind.firstWord(statement.sql()).equals("ROLLBACK")) {
                 if (kind == SqlKind.CONTROL) {
                     transaction.end();
-                } // else a part of it is undone, and the whole still can't go on
+                } // otherwise it is ROLLBACK TO a savepoint, and the transaction stays lost
                 return new Outcome(null, 0, null);
             }
             prepare(kind);
@@ -133,7 +141,7 @@ final class Session {
         }
     }
 
-    /** Runs a query of the driver's own, which begins no transaction. */
+    /** Runs one of the driver's own queries, without beginning a transaction. */
     Rows query(BoundStatement query) throws SQLException {
         Rows rows = execute(query, Rows.ALL, call(0), false).rows();
         return rows == null ? new Rows(List.of(), List.of()) : rows;
@@ -144,7 +152,7 @@ final class Session {
         if (transaction.isOpen() || kind == SqlKind.CONTROL || kind == SqlKind.SAVEPOINT && !begins) {
             return sender.send(List.of(statement.step(When.ALWAYS), Step.TELL_IF_OUTSIDE), risk, call);
         } else if (begins && kind != SqlKind.ALONE) {
-            // All savepoints are one habit, whatever their names.
+            // BeginModes treats all savepoints as the same statement, whatever their names.
             String first = kind == SqlKind.SAVEPOINT ? "SAVEPOINT" : statement.sql();
             return begin(List.of(statement.step(When.AFTER_SUCCESS), Step.TELL_IF_OUTSIDE), first, call);
         } else if (readOnly && kind != SqlKind.READ) {
@@ -167,7 +175,7 @@ final class Session {
         return commits && transaction.hasWritten() ? Risk.COMMITS : Risk.IN_TRANSACTION;
     }
 
-    /** Begins a transaction with statements, and returns what the first of them gave. */
+    /** Sends BEGIN together with the steps, and returns the reply, positioned at the first of those steps. */
     Reply begin(List<Step> steps, String firstSql, Call call) throws SQLException {
         boolean learns =
                 !readOnly && url.get(Property.BEGIN).equalsIgnoreCase("auto") && SqlKind.of(firstSql) != SqlKind.WRITE;
@@ -181,7 +189,7 @@ final class Session {
                 transaction.begin(firstSql, learns);
             }
             while (reply.nextStep() && error != null) {
-                // What follows a failed BEGIN didn't run.
+                // The steps after a failed BEGIN didn't run.
             }
             if (error != null) {
                 throw Errors.of(error);
@@ -206,7 +214,10 @@ final class Session {
         return "BEGIN " + how.toUpperCase(Locale.ROOT);
     }
 
-    /** Refuses what would run outside of the transaction that the program believes in, and frees the stream. */
+    /**
+     * Frees the stream for the next statement. Throws if the connection is closed or its transaction is lost: the
+     * statement would run outside the transaction that the program believes is open.
+     */
     void prepare(SqlKind kind) throws SQLException {
         if (closed) {
             throw new SQLNonTransientConnectionException("The connection is closed.", "08003");
@@ -225,7 +236,7 @@ final class Session {
         transaction.willRun(kind);
     }
 
-    /** A transaction is over with its stream, whatever was asked when that broke. */
+    /** Marks the open transaction as lost if its stream broke, during whatever request. */
     private void noticeLoss() {
         if (transaction.isOpen() && sender.stream().isNew()) {
             transaction.lose("the connection to its node broke");
@@ -239,7 +250,10 @@ final class Session {
         }
     }
 
-    /** A transaction is over with its stream. Whoever wanted to commit has been told, and may begin the next one. */
+    /**
+     * Ends the open transaction if its stream broke. After a failed commit the program has its exception and may begin
+     * the next transaction. In other cases the transaction is lost until the program rolls back.
+     */
     void loseWithStream(Risk risk, SQLException e) {
         if (transaction.isOpen() && sender.stream().isNew()) {
             if (risk == Risk.COMMITS) {
@@ -269,7 +283,7 @@ final class Session {
             return incoming.outcome(null);
         }
         Rows rows = new Rows(reply.columns(), incoming, lock);
-        // Whether a write was done is known only at the end of what it returns.
+        // Whether a write succeeded is known only after the last row that it returns.
         rows.read(kind == SqlKind.READ ? wanted : Rows.ALL);
         if (!incoming.isFinished()) {
             unread = rows;
@@ -278,7 +292,7 @@ final class Session {
         return incoming.outcome(rows);
     }
 
-    /** Runs the statements of one text, as far as they succeed. */
+    /** Runs the statements of one SQL string, up to the first that fails. */
     List<Outcome> executeAll(List<String> statements, Call call) throws SQLException {
         List<SqlKind> kinds = statements.stream().map(SqlKind::of).toList();
         boolean reads = kinds.stream().allMatch(kind -> kind == SqlKind.READ);
@@ -310,7 +324,7 @@ final class Session {
             } catch (SQLException e) {
                 loseWithStream(risk, e);
                 throw e;
-            } catch (IOException e) { // of a transaction, or of reads: the answer to writes came whole
+            } catch (IOException e) { // in a transaction or for reads; the answer to writes is received in full
                 SQLException failure =
                         transaction.isOpen() ? Errors.lost(String.valueOf(e.getMessage()), e) : Errors.notDone(e);
                 loseWithStream(risk, failure);
@@ -327,7 +341,7 @@ final class Session {
         }
     }
 
-    /** What a query would give. */
+    /** Returns the columns that a query would produce, without running it. */
     List<Column> describe(String sql) throws SQLException {
         lock.lock();
         try {
@@ -342,7 +356,9 @@ final class Session {
         }
     }
 
-    /** The same, remembered, as some programs ask after each query; empty where nobody knows. */
+    /**
+     * Like {@link #describe}, but cached, since some programs ask after every query. Returns an empty list on failure.
+     */
     List<Column> origin(String sql) {
         lock.lock();
         try {
@@ -404,7 +420,7 @@ final class Session {
             try {
                 sender.commit(call(0));
             } finally {
-                transaction.end(); // whatever the answer was, it is over on its node
+                transaction.end(); // whatever the answer, the node has ended the transaction
             }
         } finally {
             lock.unlock();
@@ -417,12 +433,12 @@ final class Session {
             Rows rows = unread;
             if (transaction.isOpen() && rows != null && !rows.areComplete()) {
                 rows.cutOff();
-                sender.stream().close(); // and so ends the transaction, in the middle of an answer
+                sender.stream().close(); // this ends the transaction in the middle of an answer
             } else if (transaction.isOpen()) {
                 execute(new BoundStatement("ROLLBACK"), 0, call(0));
             }
         } catch (SQLException e) {
-            sender.stream().close(); // nobody can commit it any more
+            sender.stream().close(); // now nobody can commit the transaction
         } finally {
             transaction.end();
             lock.unlock();
@@ -440,7 +456,7 @@ final class Session {
                 sender.stream().end(new Call(Deadline.in(GOODBYE_MILLIS)));
             }
         } catch (IOException e) {
-            // The node ends it by itself.
+            // The node will end the transaction by itself.
         } finally {
             closed = true;
             transaction.end();
@@ -451,7 +467,7 @@ final class Session {
         }
     }
 
-    /** Ends what is under way, for any thread. {@link #close} has to follow. */
+    /** Cancels the running statement. May be called from any thread. {@link #close} must follow. */
     void abort() {
         closed = true;
         sender.abort();

@@ -9,10 +9,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** What a program has set by PRAGMA. A stream that takes the place of another one begins with it. */
+/** The settings that a program has made by PRAGMA. They are replayed on each stream that replaces an earlier one. */
 final class SessionSettings {
 
-    /** Those of a session; others belong to the database, where another program may have changed them since. */
+    /**
+     * The PRAGMAs that belong to a session. Others belong to the database, and another program may have changed them
+     * since.
+     */
     static final Set<String> NAMES = Set.of(
             "foreign_keys",
             "recursive_triggers",
@@ -23,13 +26,13 @@ final class SessionSettings {
             "writable_schema",
             "query_only");
 
-    /** The newest last. */
+    /** The latest statement for each PRAGMA name, newest last. */
     private final Map<String, String> pragmas = new LinkedHashMap<>();
 
     /**
-     * Takes note of statements that have succeeded.
+     * Records the settings among statements that have succeeded.
      *
-     * @param inTransaction whether one was open before
+     * @param inTransaction whether a transaction was open before the first of them
      */
     void remember(List<String> statements, boolean inTransaction) {
         boolean open = inTransaction;
@@ -51,7 +54,9 @@ final class SessionSettings {
         }
     }
 
-    /** The name in {@code PRAGMA main.name = value} and {@code PRAGMA name(value)}; empty where nothing is set. */
+    /**
+     * Returns the name in {@code PRAGMA main.name = value} or {@code PRAGMA name(value)}, or "" if no value is given.
+     */
     private static String assigned(String pragma) {
         SqlScanner scanner = new SqlScanner(pragma);
         String before = "";

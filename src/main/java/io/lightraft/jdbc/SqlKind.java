@@ -2,15 +2,15 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.metadata.SqlScanner;
 
-/** The kind of a statement, by its first word. Anything that isn't sure to only read counts as a write. */
+/** The kind of a statement, judged by its first word. Anything that is not certainly a read counts as a write. */
 enum SqlKind {
-    /** Changes nothing, so that it may be sent twice. */
+    /** Changes nothing, so it is safe to send twice. */
     READ,
     /** Begins or ends a transaction. */
     CONTROL,
-    /** Marks a part of a transaction, keeps or undoes it. Outside of one, such a part is a transaction. */
+    /** Sets, releases or rolls back to a savepoint. Outside a transaction, a savepoint begins one. */
     SAVEPOINT,
-    /** Asks or sets something; many have no effect within a transaction. */
+    /** Reads or changes a setting. Many PRAGMAs have no effect inside a transaction. */
     PRAGMA,
     /** Can't run within a transaction. */
     ALONE,
@@ -25,7 +25,9 @@ enum SqlKind {
         };
     }
 
-    /** {@code ROLLBACK TRANSACTION TO SAVEPOINT x}: the long form of {@code ROLLBACK TO x}. */
+    /**
+     * Whether a ROLLBACK names a savepoint, as in {@code ROLLBACK TO x} or {@code ROLLBACK TRANSACTION TO SAVEPOINT x}.
+     */
     private static boolean namesSavepoint(String rollback) {
         SqlScanner scanner = new SqlScanner(rollback);
         while (scanner.next()) {
@@ -47,7 +49,7 @@ enum SqlKind {
         };
     }
 
-    /** In capitals; empty for a text without any. */
+    /** Returns the first word of the SQL in upper case, or "" if there is none. */
     static String firstWord(String sql) {
         SqlScanner scanner = new SqlScanner(sql);
         while (scanner.next()) {
@@ -58,7 +60,7 @@ enum SqlKind {
         return "";
     }
 
-    /** {@code WITH x AS (SELECT …) DELETE …}: the first verb that stands in no parentheses. */
+    /** Returns the first verb outside parentheses: DELETE for {@code WITH x AS (SELECT …) DELETE …}. */
     private static String verbBehindWith(String sql) {
         SqlScanner scanner = new SqlScanner(sql);
         int depth = 0;

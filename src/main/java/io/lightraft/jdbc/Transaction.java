@@ -10,8 +10,8 @@ final class Transaction {
         NONE,
         OPEN,
         /**
-         * Rolled back without the program's doing. Until it says so itself nothing may run: it would be outside of the
-         * transaction that the program believes in, and committed at once.
+         * The transaction was rolled back, but not by the program. Nothing may run until the program rolls back too.
+         * Otherwise a statement would commit at once, outside the transaction that the program believes is open.
          */
         LOST
     }
@@ -21,7 +21,7 @@ final class Transaction {
     private @Nullable String firstRead;
     private long readNanos;
 
-    /** From the answer to the first statement until the first write; -1 while there is none. */
+    /** The time from the answer to the first statement until the first write, or -1 if there was no write yet. */
     private long nanosToWrite = -1;
 
     private boolean wrote;
@@ -40,20 +40,20 @@ final class Transaction {
         return state == State.OPEN;
     }
 
-    /** Whether anything may depend on its COMMIT. */
+    /** Whether the transaction may have written, so that the outcome of its COMMIT matters. */
     boolean hasWritten() {
         return wrote;
     }
 
-    /** Why it was lost. */
+    /** Returns the reason why the transaction was lost. */
     String loss() {
         return loss;
     }
 
     /**
-     * Its first statement has run.
+     * Records that the transaction has begun with its first statement.
      *
-     * @param learns whether later ones that begin with it follow this one's example
+     * @param learns whether {@link BeginModes} should learn from this transaction
      */
     void begin(String firstSql, boolean learns) {
         state = State.OPEN;
@@ -64,12 +64,12 @@ final class Transaction {
         nanosToWrite = -1;
     }
 
-    /** Whether a statement of this kind may begin or end it. */
+    /** Whether a statement of this kind may begin or end the transaction. */
     boolean isChangedBy(SqlKind kind) {
         return kind == SqlKind.CONTROL || kind == SqlKind.SAVEPOINT && (state != State.OPEN || isSavepoint);
     }
 
-    /** Takes note of a statement that is about to run. */
+    /** Records that a statement of this kind is about to run. */
     void willRun(SqlKind kind) {
         if (state == State.OPEN && (kind == SqlKind.WRITE || kind == SqlKind.PRAGMA)) {
             nanosToWrite = nanosToWrite < 0 ? System.nanoTime() - readNanos : nanosToWrite;
@@ -77,7 +77,10 @@ final class Transaction {
         }
     }
 
-    /** Only when the first write is done or the transaction over: others, which wait for this, could get ahead of it. */
+    /**
+     * Reports to {@link BeginModes} how soon this transaction wrote. Call it only after the first write or at the end:
+     * the transactions that wait for this report could otherwise get ahead of this one.
+     */
     private void learn() {
         if (firstRead != null) {
             habits.learn(firstRead, nanosToWrite);
@@ -86,11 +89,11 @@ final class Transaction {
     }
 
     /**
-     * Takes note of what a node says.
+     * Updates the state from a node's answer.
      *
-     * @param isOpen there
-     * @param change the kind of the statement by which the program has just begun or ended one, maybe; null for others
-     * @param failure of the statement
+     * @param isOpen whether a transaction is open on the node
+     * @param change the kind of the statement if it may have begun or ended a transaction, otherwise null
+     * @param failure the statement's error, or null
      */
     void follow(boolean isOpen, @Nullable SqlKind change, @Nullable ServerError failure) {
         if (firstRead != null && failure != null && failure.is(ServerError.BUSY)) {

@@ -4,17 +4,17 @@
  * <p>How a statement travels:
  *
  * <ol>
- * <li>{@code LightraftStatement} has the text, {@code LightraftPreparedStatement} its values, which {@code value} has turned
- *     into SQLite's.
- * <li>{@code Session} puts BEGIN before it where a transaction begins with it, and keeps out of reach what would run outside
- *     of the transaction that the program believes in.
- * <li>{@code Sender} gets it to a node, and decides what may be sent again.
- * <li>{@code hrana} writes it to a socket, and reads the answer while it comes.
- * <li>{@code IncomingRows} takes the rows, and behind them what has become of the transaction; {@code LightraftResultSet} gives
- *     them to the program.
+ * <li>{@code LightraftStatement} holds the SQL. {@code LightraftPreparedStatement} adds the parameters, which the
+ *     {@code value} package has converted to SQLite's types.
+ * <li>{@code Session} puts BEGIN before the first statement of a transaction. It refuses statements that would run
+ *     outside the transaction that the program believes is open.
+ * <li>{@code Sender} sends the statement to a node, and decides what may be sent again.
+ * <li>The {@code hrana} package writes it to a socket, and reads the answer as it arrives.
+ * <li>{@code IncomingRows} reads the rows, and then the state of the transaction. {@code LightraftResultSet} hands the
+ *     rows to the program.
  * </ol>
  *
- * <p>It has no threads, and needs nothing but the JDK.
+ * <p>The driver has no threads, and needs nothing but the JDK.
  */
 @NullMarked
 package io.lightraft.jdbc;

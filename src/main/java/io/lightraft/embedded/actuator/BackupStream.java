@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.springframework.core.io.InputStreamResource;
 import org.springframework.core.io.Resource;
 
-/** The bytes of a backup, whose file goes with the stream. */
+/** Streams the bytes of a backup. Closing the stream deletes the backup's file. */
 final class BackupStream extends FilterInputStream {
 
     private final Backup backup;
@@ -16,7 +16,10 @@ final class BackupStream extends FilterInputStream {
         this.backup = backup;
     }
 
-    /** Of exactly this class: of all others Spring serves ranges, and each would be a part of another backup. */
+    /**
+     * Wraps a backup in a plain InputStreamResource. For any other class Spring serves range requests, and each range
+     * would come from a different backup.
+     */
     static Resource of(Backup backup) throws IOException {
         return new InputStreamResource(new BackupStream(backup));
     }

@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** What operators see and do, where the application has an actuator. */
+/** Adds the node's health, metrics and operations to the application's actuator, if it has one. */
 @AutoConfiguration(after = LightraftAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, HealthIndicator.class})
 @ConditionalOnBean(EmbeddedNode.class)
@@ -41,7 +41,7 @@ public class LightraftActuatorAutoConfiguration {
         return new LightraftEndpoint(node);
     }
 
-    /** As they are named in docs/monitoring.md. */
+    /** Registers the node's metrics, under the names in docs/monitoring.md. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterBinder.class)
     static class Meters {

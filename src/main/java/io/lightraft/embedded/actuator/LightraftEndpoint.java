@@ -25,16 +25,16 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
- * {@code /actuator/lightraft}: what an operator does with the cluster.
+ * {@code /actuator/lightraft}: the operations for managing the cluster.
  *
  * <pre>
  * GET  /actuator/lightraft/backup                 the database, as a SQLite file
  * POST /actuator/lightraft/verify                 compares the content of all nodes
- * POST /actuator/lightraft/leader   {"nodeId": 1}   lets another node lead
- * POST /actuator/lightraft/remove   {"nodeId": 2}   takes a node out
- * POST /actuator/lightraft/add      {"nodeId": 2}   takes one in, which lightraft.nodes names
- * POST /actuator/lightraft/skip     {"index": 17}   goes on without an entry that no node can apply
- * POST /actuator/lightraft/allow    {"index": 17}   lets its statements come again
+ * POST /actuator/lightraft/leader   {"nodeId": 1}   transfers leadership
+ * POST /actuator/lightraft/remove   {"nodeId": 2}   removes a node
+ * POST /actuator/lightraft/add      {"nodeId": 2}   adds a node listed in lightraft.nodes
+ * POST /actuator/lightraft/skip     {"index": 17}   skips an entry that no node can apply
+ * POST /actuator/lightraft/allow    {"index": 17}   accepts that entry's statements again
  * </pre>
  */
 @Endpoint(id = "lightraft")
@@ -48,7 +48,11 @@ public final class LightraftEndpoint {
         this.node = node;
     }
 
-    /** @return null, which is answered with 404, for anything but {@code backup} */
+    /**
+     * Downloads a backup of the database.
+     *
+     * @return the backup, or null (a 404) if the path is not {@code backup} or the node is not running
+     */
     @ReadOperation(produces = "application/octet-stream")
     public @Nullable Object read(@Selector String what) throws IOException {
         Backups backups = node.part(Backups.class);
@@ -58,9 +62,12 @@ public final class LightraftEndpoint {
     }
 
     /**
-     * @param nodeId which node it is about, by its place in {@code lightraft.nodes}
-     * @param index which entry of the log
-     * @param missing nodes that can't say any more whether they have applied it, as {@code 1,2}: an endpoint takes no lists
+     * Runs one of the POST operations.
+     *
+     * @param nodeId the node to act on, by its index in {@code lightraft.nodes}
+     * @param index the index of the log entry to act on
+     * @param missing the nodes that can no longer report whether they applied that entry. Written as {@code 1,2},
+     *     because an endpoint takes no lists.
      */
     @WriteOperation
     public WebEndpointResponse<Map<String, @Nullable Object>> run(

@@ -1,4 +1,6 @@
-/** The node in the application's own actuator, under the application's rules for who may: health, metrics, and operations. */
+/**
+ * The node's health, metrics and operations in the application's own actuator, under the application's access rules.
+ */
 @NullMarked
 package io.lightraft.embedded.actuator;
 

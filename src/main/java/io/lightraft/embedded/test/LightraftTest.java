@@ -12,8 +12,8 @@ import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
- * A test with a node of its own, empty, and nothing else of an application: {@code DataSource}, {@code JdbcTemplate}, {@code
- * JdbcClient} and transactions can be injected. {@code @Import} adds what is to be tested.
+ * Runs a test with its own empty node, and nothing else of the application. {@code DataSource}, {@code JdbcTemplate},
+ * {@code JdbcClient} and transactions can be injected. Use {@code @Import} to add the classes under test.
  *
  * <pre>{@code
  * @LightraftTest
@@ -24,8 +24,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * }
  * }</pre>
  *
- * <p>Tests of a whole application, as {@code @SpringBootTest} makes them, need nothing: each of their contexts has such a
- * node.
+ * <p>A {@code @SpringBootTest} doesn't need this annotation: each of its contexts gets such a node anyway.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -4,8 +4,8 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Enables the auto-configurations of a {@link LightraftTest}. They are listed in a file, as they come from modules that a
- * test may lack.
+ * Enables the auto-configurations of a {@link LightraftTest}. They are listed in a file, because they come from modules
+ * that may not be on a test's class path.
  */
 @Configuration(proxyBeanMethods = false)
 @ImportAutoConfiguration

@@ -15,8 +15,8 @@ import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.core.type.MethodMetadata;
 
 /**
- * Lets {@code @DataJpaTest}, {@code @JdbcTest} and their like have the node of their context. Spring Boot would look for a
- * database in memory instead, as it doesn't know that this one is for the test alone.
+ * Lets {@code @DataJpaTest}, {@code @JdbcTest} and other test slices use the node of their context. Spring Boot would
+ * otherwise look for an in-memory database, since it doesn't know that this node is only for the test.
  */
 @AutoConfiguration(
         after = LightraftAutoConfiguration.class,
@@ -24,7 +24,9 @@ import org.springframework.core.type.MethodMetadata;
 @Import(SliceAutoConfiguration.KeepNode.class)
 public class SliceAutoConfiguration {
 
-    /** Where the DataSource is the node's, and not one of the application's. */
+    /**
+     * Stops Spring Boot from replacing the DataSource, if it is the node's and not one that the application defines.
+     */
     static final class KeepNode implements ImportBeanDefinitionRegistrar {
 
         private static final String REPLACE = "spring.test.database.replace";

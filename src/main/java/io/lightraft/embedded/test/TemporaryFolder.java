@@ -30,7 +30,7 @@ final class TemporaryFolder implements ContextCustomizerFactory {
         return new Customizer();
     }
 
-    /** Equal for all tests, so that they can share a context. */
+    /** Applies the test settings. All instances are equal, so that tests can share a context. */
     private record Customizer() implements ContextCustomizer {
 
         @Override
@@ -51,7 +51,7 @@ final class TemporaryFolder implements ContextCustomizerFactory {
                 sources.addFirst(settings);
             }
             if (context.getBeanFactory() instanceof DefaultListableBeanFactory beans) {
-                // The first to be registered, and so the last to go.
+                // Registered first, so it is destroyed last.
                 beans.registerDisposableBean("lightraftTestFolder", () -> FileSystemUtils.deleteRecursively(folder));
             }
         }

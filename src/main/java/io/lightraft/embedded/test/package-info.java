@@ -1,4 +1,4 @@
-/** For tests of applications: a node of their own, in a folder that goes with it. */
+/** Support for application tests: each context gets its own node, in a temporary folder that is deleted with it. */
 @NullMarked
 package io.lightraft.embedded.test;
 

@@ -40,7 +40,7 @@ public abstract class PlainConnection implements Connection {
         throw noProcedures();
     }
 
-    /** There is nothing to translate. */
+    /** Returns the SQL unchanged, since there is nothing to translate. */
     @Override
     public String nativeSQL(String sql) {
         return sql;
@@ -54,7 +54,7 @@ public abstract class PlainConnection implements Connection {
     @Override
     public void clearWarnings() {}
 
-    /** SQLite has no catalogs; as JDBC wants it, this does nothing then. */
+    /** Does nothing, as JDBC specifies for a database without catalogs. */
     @Override
     public void setCatalog(@Nullable String catalog) {}
 
@@ -63,7 +63,7 @@ public abstract class PlainConnection implements Connection {
         return null;
     }
 
-    /** SQLite has no schemas within a database; as JDBC wants it, this does nothing then. */
+    /** Does nothing, as JDBC specifies for a database without schemas. */
     @Override
     public void setSchema(@Nullable String schema) {}
 

@@ -29,7 +29,7 @@ public abstract class PlainStatement implements Statement {
         return ResultSet.FETCH_FORWARD;
     }
 
-    /** A hint, which changes nothing. */
+    /** Checks the direction, and otherwise ignores this hint. */
     @Override
     public void setFetchDirection(int direction) throws SQLException {
         if (direction < ResultSet.FETCH_FORWARD || direction > ResultSet.FETCH_UNKNOWN) {
@@ -37,7 +37,7 @@ public abstract class PlainStatement implements Statement {
         }
     }
 
-    /** There is no limit. */
+    /** Returns 0, which means no limit. */
     @Override
     public int getMaxFieldSize() {
         return 0;
@@ -50,7 +50,7 @@ public abstract class PlainStatement implements Statement {
         }
     }
 
-    /** SQLite's SQL needs no escapes, so there is nothing to switch. */
+    /** Does nothing, since SQLite's SQL needs no JDBC escapes. */
     @Override
     public void setEscapeProcessing(boolean on) {}
 
@@ -64,7 +64,7 @@ public abstract class PlainStatement implements Statement {
         return false;
     }
 
-    /** A hint, which changes nothing: a statement costs next to nothing to make. */
+    /** Ignores this hint. Creating a statement costs next to nothing. */
     @Override
     public void setPoolable(boolean poolable) {}
 

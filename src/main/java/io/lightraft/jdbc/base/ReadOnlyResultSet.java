@@ -18,7 +18,7 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import org.jspecify.annotations.Nullable;
 
-/** Results are read forward, once, and can't be changed in place: this is where JDBC's methods for more say so. */
+/** The methods of {@code ResultSet} that scroll or update. They throw, since results are forward-only and read-only. */
 abstract class ReadOnlyResultSet implements ResultSet {
 
     private static SQLException readOnly() {

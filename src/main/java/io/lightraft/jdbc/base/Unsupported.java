@@ -8,7 +8,10 @@ public final class Unsupported {
 
     private Unsupported() {}
 
-    /** With a state at which pools keep the connection; the usual one makes them throw it away. */
+    /**
+     * Returns the exception for an unsupported feature. Its SQLState is HYC00, because the usual 0A000 makes pools
+     * discard the connection.
+     */
     public static SQLException because(String why) {
         return new SQLFeatureNotSupportedException(why, "HYC00");
     }

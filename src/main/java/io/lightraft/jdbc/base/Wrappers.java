@@ -2,7 +2,7 @@ package io.lightraft.jdbc.base;
 
 import java.sql.SQLException;
 
-/** Implements {@link java.sql.Wrapper}, for objects that wrap no other one. */
+/** Implements {@link java.sql.Wrapper} for objects that wrap nothing. */
 public final class Wrappers {
 
     private Wrappers() {}

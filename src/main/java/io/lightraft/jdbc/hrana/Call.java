@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A running statement, with its deadline. Another thread may cancel it, which closes the connection, so that the node ends
- * the statement. Only the connection that is at work on this very call is closed, never one that has gone on to the next.
+ * A running statement, with its deadline. Another thread may cancel it. That closes the connection, so the node ends
+ * the statement. A connection is closed only while it works on this call, never after it has moved on to the next.
  */
 public final class Call {
 
@@ -19,7 +19,7 @@ public final class Call {
     private final Deadline deadline;
     private final AtomicReference<Closeable> connection = new AtomicReference<>(NOTHING);
 
-    /** Held while a connection is closed, so that no other call runs on it meanwhile. */
+    /** Held while a connection is being closed, so that no other call starts on it meanwhile. */
     private final ReentrantLock cancelling = new ReentrantLock();
 
     public Call(Deadline deadline) {
@@ -30,13 +30,13 @@ public final class Call {
         return deadline;
     }
 
-    /** Any thread. Does nothing when the answer is already there. */
+    /** Cancels the call, unless its answer has already arrived. May be called from any thread. */
     public void cancel() {
         cancelling.lock();
         try {
             connection.getAndUpdate(now -> now == DONE ? DONE : CANCELLED).close();
         } catch (IOException e) {
-            // Whoever reads from it finds out.
+            // The thread that reads from the connection will notice.
         } finally {
             cancelling.unlock();
         }
@@ -46,14 +46,14 @@ public final class Call {
         return connection.get() == CANCELLED;
     }
 
-    /** Says which connection works on it from now on. */
+    /** Records which connection works on this call from now on. Throws if the call is already cancelled. */
     void runsOn(Closeable newConnection) throws NodeException {
         if (connection.getAndUpdate(now -> now == CANCELLED ? now : newConnection) == CANCELLED) {
             throw new NodeException(Reason.CANCELLED, "cancelled", null);
         }
     }
 
-    /** From now on it can't be cancelled any more. */
+    /** Marks the call as done, so that it can no longer be cancelled. */
     void isDone() {
         cancelling.lock();
         try {
@@ -63,7 +63,7 @@ public final class Call {
         }
     }
 
-    /** Why there is no answer, after its request was sent. */
+    /** Explains why a request that was sent got no answer: it was cancelled, it timed out, or the connection broke. */
     NodeException failure(IOException e) {
         if (e instanceof NodeException known) {
             return known;

@@ -5,12 +5,12 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of a cluster's nodes, with login and encryption.
+ * The addresses of a cluster's nodes, with the login and the TLS settings.
  *
- * @param tls makes encrypted connections; null for plain ones
- * @param authorization the header that logs in; null for none
+ * @param tls the factory for encrypted connections, or null for plain ones
+ * @param authorization the value of the Authorization header, or null for no login
  * @param connectMillis how long to wait for a node's first sign of life
- * @param local a node in this process, which is used without any connection; null for none
+ * @param local a node in this process, which is used without a network connection, or null
  */
 public record ClusterAddress(
         List<Host> hosts,
@@ -23,7 +23,11 @@ public record ClusterAddress(
         hosts = List.copyOf(hosts);
     }
 
-    /** @param name may stand for several nodes */
+    /**
+     * A host and port from the URL.
+     *
+     * @param name the host name, which may resolve to several nodes
+     */
     public record Host(String name, int port) {
 
         @Override
@@ -32,7 +36,7 @@ public record ClusterAddress(
         }
     }
 
-    /** Without the login, as it may be shown. */
+    /** Describes the cluster without the credentials, so that it is safe to show. */
     @Override
     public String toString() {
         return local != null ? "this process" : hosts + (tls == null ? "" : " with TLS");

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A column of a result.
  *
- * @param declaredType as in CREATE TABLE; null for an expression
- * @param table where it comes from; null for an expression, and when the node doesn't say
- * @param source its name there
+ * @param declaredType the type as written in CREATE TABLE, or null for an expression
+ * @param table the table that the column comes from, or null for an expression or if the node doesn't say
+ * @param source the column's name in that table
  */
 public record Column(
         String name,

@@ -7,7 +7,7 @@ public record Deadline(long startNanos, long lengthNanos) {
 
     public static final Deadline NONE = new Deadline(0, Long.MAX_VALUE);
 
-    /** @param millis from now; 0 for as long as it takes */
+    /** Returns the deadline that is this many milliseconds from now. 0 means no deadline. */
     public static Deadline in(long millis) {
         return millis == 0 ? NONE : new Deadline(System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(millis));
     }
@@ -16,13 +16,13 @@ public record Deadline(long startNanos, long lengthNanos) {
         return lengthNanos == Long.MAX_VALUE;
     }
 
-    /** At least 0; a lot when there is no deadline. */
+    /** Returns the milliseconds left, at least 0. Without a deadline it returns {@link Integer#MAX_VALUE}. */
     public long millisLeft() {
         if (isNone()) {
             return Integer.MAX_VALUE;
         }
         long left = lengthNanos - (System.nanoTime() - startNanos);
-        // Rounded up, so that nobody gives up before the time.
+        // Rounded up, so that nobody gives up early.
         return Math.max(0, (left + 999_999) / 1_000_000);
     }
 
@@ -30,12 +30,12 @@ public record Deadline(long startNanos, long lengthNanos) {
         return millisLeft() == 0;
     }
 
-    /** A little later. */
+    /** Returns a deadline that is this many milliseconds later. */
     Deadline plus(long millis) {
         return isNone() ? this : new Deadline(startNanos, lengthNanos + TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
-    /** This one or that, whichever comes first. */
+    /** Returns this deadline or the other one, whichever comes first. */
     public Deadline or(Deadline other) {
         return other.millisLeft() < millisLeft() ? other : this;
     }

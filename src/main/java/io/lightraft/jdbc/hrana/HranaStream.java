@@ -6,60 +6,64 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session on a node, which Hrana calls a stream. It has a last rowid, settings and a transaction. For one thread at a
- * time; only {@link Call#cancel} comes from others.
+ * A session on a node, which Hrana calls a stream. It has a last rowid, settings and a transaction. Only one thread at
+ * a time may use it; other threads may only use {@link Call#cancel}.
  */
 public interface HranaStream extends Closeable {
 
-    /** @param level how fresh reads outside of transactions are */
+    /**
+     * Creates a stream to the cluster, without connecting yet.
+     *
+     * @param level the read level: how fresh reads outside transactions must be
+     */
     static HranaStream to(ClusterAddress cluster, String level) {
         LocalNode local = cluster.local();
         return local == null ? new HttpStream(cluster, level) : new LocalStream(local, level);
     }
 
     /**
-     * Makes sure that there is a node to send to, another one if need be.
+     * Makes sure that there is a node to send to, and switches to another node if necessary.
      *
-     * @param goesOn whether the stream is in a transaction, and has to be the same one. If not, a new one may begin, as the
-     *     old node may have been restarted, and its streams with it.
-     * @throws NodeException when no node can be reached
+     * @param goesOn whether the stream is in a transaction and so must be continued. If not, a new stream may begin,
+     *     since the old node may have restarted and lost its streams.
+     * @throws NodeException if no node can be reached
      */
     void connect(boolean goesOn, Call call) throws IOException;
 
-    /** Whether nothing has run on it yet, so that it has no settings but its node's. */
+    /** Whether nothing has run on this stream yet, so that it has only the node's default settings. */
     boolean isNew();
 
     /**
-     * Makes sure that its node can do its work, or goes to another one; the first time also that it lets this user in.
+     * Checks that the node is ready, and switches to another node if not. The first call also checks the login.
      *
-     * @param goesOn as with {@link #connect}
+     * @param goesOn see {@link #connect}
      */
     void check(boolean goesOn, Call call) throws IOException;
 
     /**
      * Sends statements.
      *
-     * @param whole whether to wait for the end of the answer, as only that tells what became of a write; else it is read
-     *     while the node sends it
-     * @param key by which the node knows a write that is sent again; null for none
-     * @throws NodeException when there is no answer
-     * @throws RefusedException when the node refuses all of it
+     * @param whole whether to wait for the complete answer, which alone shows the outcome of a write. Otherwise the
+     *     answer is read as the node sends it.
+     * @param key the idempotency key by which the node recognizes a write that is sent again, or null
+     * @throws NodeException if there is no answer
+     * @throws RefusedException if the node refuses the whole request
      */
     Reply run(List<Step> steps, boolean whole, @Nullable String key, Call call) throws IOException;
 
-    /** The columns of a query, without running it; empty for a statement without a result. */
+    /** Returns the columns of a query without running it. The list is empty for a statement without a result. */
     List<Column> describe(String sql, Call call) throws IOException;
 
-    /** Leaves a text on the node, for {@link Step#stored}. */
+    /** Stores SQL on the node under an id, for {@link Step#stored}. */
     void store(int id, String sql, Call call) throws IOException;
 
-    /** Ends the stream on its node, and rolls back what is open there. */
+    /** Ends the stream on its node, which rolls back an open transaction. */
     void end(Call call) throws IOException;
 
-    /** Goes to another node with the next request, as this one can do nothing at the moment. */
+    /** Gives up on this node, which can't serve at the moment. The next request goes to another node. */
     void leave();
 
-    /** Hangs up. A transaction ends with it, a little later: {@link #end} does so at once. */
+    /** Closes the connection. An open transaction ends a little later; use {@link #end} to end it at once. */
     @Override
     void close();
 }

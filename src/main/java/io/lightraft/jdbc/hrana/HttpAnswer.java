@@ -5,10 +5,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A node's HTTP answer: its status, headers and body.
+ * A node's HTTP response.
  *
- * @param status HTTP's
- * @param body comes from the socket while it is read, which has to be to its end
+ * @param status the HTTP status code
+ * @param body the body, streamed from the socket. It must be read to its end.
  */
 record HttpAnswer(int status, InputStream body) {
 
@@ -18,7 +18,7 @@ record HttpAnswer(int status, InputStream body) {
         return status == 200;
     }
 
-    /** The body as text, as far as it matters, and all of it read. */
+    /** Returns the beginning of the body as text, and discards the rest. */
     String text() throws IOException {
         String text = new String(body.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
         body.skip(Long.MAX_VALUE);

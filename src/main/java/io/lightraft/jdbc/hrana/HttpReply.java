@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The reply of a node over HTTP, read from its JSON while it comes. */
+/** The reply of a node over HTTP, parsed from JSON as it arrives. */
 final class HttpReply extends Reply {
 
     private final HttpStream stream;

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream on a node that is reached by HTTP. The node names the stream by a baton, a new one in each answer, and any other
- * node can pass a request on to it.
+ * A stream on a node that is reached over HTTP. The node identifies the stream by a baton, and sends a new baton with
+ * each answer. Any other node can forward a request to that node.
  */
 final class HttpStream implements HranaStream {
 
@@ -71,7 +71,7 @@ final class HttpStream implements HranaStream {
         call.isDone();
     }
 
-    /** What the node has against it; null if nothing. It has nothing to do with the stream, which goes on in any case. */
+    /** Sends a GET and returns the node's refusal, or null if it answers OK. The stream continues in either case. */
     private @Nullable IOException get(String path, Call call) throws IOException {
         String before = baton;
         try {
@@ -105,7 +105,9 @@ final class HttpStream implements HranaStream {
         }
     }
 
-    /** What the node has to know beside the statements. It ends them by itself when their time is over. */
+    /**
+     * Returns the query string with the read level and the timeout, after which the node ends the statements by itself.
+     */
     private String options(Call call) {
         String timeout = call.deadline().isNone()
                 ? ""
@@ -167,7 +169,7 @@ final class HttpStream implements HranaStream {
                 throw refusal(answer.status(), answer.text());
             }
             Map<?, ?> body = (Map<?, ?>) new JsonReader(answer.body()).value();
-            answer.body().skip(Long.MAX_VALUE); // to its end
+            answer.body().skip(Long.MAX_VALUE); // read the body to its end
             baton = body == null ? null : (String) body.get("baton");
             return body != null && body.get("results") instanceof List<?> results ? results : List.of();
         } catch (ClassCastException e) {
@@ -182,7 +184,7 @@ final class HttpStream implements HranaStream {
         if (now == null) {
             throw new NodeException(Reason.NOT_SENT, "not connected", null);
         }
-        // The node is quicker to say that the time is over, and then the stream lives on.
+        // Wait a little longer than the node does. If the node reports the timeout, the stream survives.
         Deadline deadline = call.deadline().plus(GRACE_MILLIS);
         try {
             return json == null ? now.get(path, deadline) : now.post(path, headers, json.bytes(), deadline);
@@ -192,8 +194,8 @@ final class HttpStream implements HranaStream {
     }
 
     /**
-     * Hangs up. If anything was sent, the stream is over with its connection: nobody has the baton that the answer would have
-     * brought.
+     * Closes the socket after a failure, and returns the exception to throw. If the request was sent, the stream ends
+     * too, because the next baton was in the lost answer.
      */
     IOException failure(IOException e, Call call) {
         NodeSocket broken = socket;
@@ -221,7 +223,10 @@ final class HttpStream implements HranaStream {
         close();
     }
 
-    /** What a proxy says of a node that it can't reach any more is no refusal: the node may have done all. */
+    /**
+     * Turns an error response into an exception. A 5xx without an error code is not a refusal: it may come from a proxy
+     * that lost contact with the node, and the node may have executed the whole request.
+     */
     private IOException refusal(int status, String text) {
         if (status == UNAUTHORIZED && cluster.authorization() == null) {
             return new RefusedException(status, new ServerError(NO_LOGIN, "UNAUTHORIZED", null));
@@ -232,7 +237,7 @@ final class HttpStream implements HranaStream {
                 return new RefusedException(status, ServerError.of(fields));
             }
         } catch (IOException e) {
-            // then it is text
+            // The body is plain text, not JSON.
         }
         String message = "the node answers " + status + ": " + text;
         return status >= SERVER_ERROR
@@ -244,7 +249,7 @@ final class HttpStream implements HranaStream {
         baton = newBaton;
     }
 
-    /** How long the rest of an answer may take, once its beginning was there in time. */
+    /** Sets the deadline for the rest of an answer that began in time. */
     void deadline(Deadline deadline) {
         if (socket != null) {
             socket.deadline(deadline);
@@ -258,7 +263,7 @@ final class HttpStream implements HranaStream {
             try {
                 now.close();
             } catch (IOException e) {
-                // It is gone all the same.
+                // The socket is gone anyway.
             }
         }
     }

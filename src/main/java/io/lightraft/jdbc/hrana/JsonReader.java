@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads JSON as it comes, piece by piece, so that a row can be used before the next one is there. */
+/** Reads JSON piece by piece as it arrives, so that a row can be used before the next one is there. */
 final class JsonReader {
 
     private static final int MAX_DEPTH = 64;
@@ -27,12 +27,12 @@ final class JsonReader {
         this.in = new InputStreamReader(in, StandardCharsets.UTF_8);
     }
 
-    /** Whether another value follows, and not the end. */
+    /** Whether another value follows before the end of the input. */
     boolean hasMore() throws IOException {
         return peek() >= 0;
     }
 
-    /** The next character that is no blank, which stays; -1 at the end. */
+    /** Skips whitespace, commas and colons, and returns the next character without consuming it, or -1 at the end. */
     private int peek() throws IOException {
         while (true) {
             if (at == end && !fill()) {
@@ -82,7 +82,7 @@ final class JsonReader {
         expect('{');
     }
 
-    /** The name of the next field, null behind the last one. */
+    /** Returns the name of the next field, or null at the end of the object. */
     @Nullable
     String nextName() throws IOException {
         if (peek() == '}') {
@@ -96,7 +96,7 @@ final class JsonReader {
         expect('[');
     }
 
-    /** Whether the array has another value; passes its end otherwise. */
+    /** Whether the array has another value. If not, consumes the closing bracket. */
     boolean hasNext() throws IOException {
         if (peek() == ']') {
             at++;
@@ -145,7 +145,7 @@ final class JsonReader {
         };
     }
 
-    /** A map, a list, a String, Long, Double or Boolean, or null. */
+    /** Reads the next value as a Map, List, String, Long, Double, Boolean or null. */
     @Nullable
     Object value() throws IOException {
         return switch (peek()) {

@@ -9,7 +9,7 @@ final class JsonWriter {
 
     private final StringBuilder text = new StringBuilder(256);
 
-    /** Something that is JSON already. */
+    /** Appends text that is already JSON. */
     JsonWriter raw(String json) {
         text.append(json);
         return this;
@@ -39,7 +39,7 @@ final class JsonWriter {
         return this;
     }
 
-    /** A value of SQLite: a Long, Double, String, byte[] or null. */
+    /** Appends a SQLite value: a Long, Double, String, byte[] or null. */
     JsonWriter value(@Nullable Object value) {
         if (value == null) {
             return raw("{\"type\":\"null\"}");
@@ -55,7 +55,7 @@ final class JsonWriter {
         return raw("{\"type\":\"text\",\"value\":").string(value.toString()).raw("}");
     }
 
-    /** JSON has no infinity, but a number that is larger than any. SQLite keeps what is no number as NULL. */
+    /** Appends a float. JSON has no infinity, so that becomes 1e999. NaN becomes NULL, as in SQLite. */
     private JsonWriter real(double number) {
         if (Double.isNaN(number)) {
             return value(null);

@@ -6,71 +6,76 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in this process. It is given the same messages as over HTTP, as objects, and runs them on threads of its own: SQLite
- * may need more room than a program's thread has, and would keep a virtual one's carrier. Thread-safe.
+ * A node in this process. It gets the same messages as over HTTP, but as objects. It runs them on its own threads,
+ * because SQLite may need a larger stack than the program's thread has, and would pin a virtual thread. Thread-safe.
  */
 public interface LocalNode {
 
     /**
-     * Waits until it can do its work. Costs next to nothing when it can.
+     * Waits until the node is ready. Costs next to nothing if it already is.
      *
-     * @param anew whether it has not kept what it said last
-     * @return null then; otherwise what it lacks, sooner when waiting is of no use
+     * @param anew whether to check afresh, because the node failed after it last reported ready
+     * @return null if the node is ready, otherwise the reason why not. Returns before the deadline if waiting won't
+     *     help.
      */
     @Nullable
     String awaitReady(boolean anew, Deadline deadline);
 
     /**
-     * Whether the program changes its schema at the moment. Tools for that begin by reading, and know nothing of trying
-     * again, so their transactions have to wait for their turn to write at the beginning.
+     * Whether the program is changing its schema right now. Migration tools begin by reading and never retry, so their
+     * transactions must take the write lock when they begin.
      */
     boolean changesSchema();
 
-    /** A new session, for one request at a time; null when the node does not run. */
+    /** Opens a session, which takes one request at a time. Returns null if the node is not running. */
     @Nullable
     Session open();
 
-    /** What Hrana calls a stream. */
+    /** A session on the node, which Hrana calls a stream. */
     interface Session {
 
         /**
-         * Begins to run statements, and returns.
+         * Starts running statements, and returns without waiting for them.
          *
-         * @param level how fresh reads outside of transactions are
-         * @param timeoutMillis when the node ends them by itself; 0 for its own limits
-         * @param key by which the node knows a write that comes again; null for none
+         * @param level the read level: how fresh reads outside transactions must be
+         * @param timeoutMillis after how long the node ends the statements, or 0 for the node's own limits
+         * @param key the idempotency key by which the node recognizes a write that is sent again, or null
          */
         void run(List<Step> steps, String level, long timeoutMillis, @Nullable String key, Sink sink);
 
-        /** Answers with the columns of a statement, which it doesn't run. */
+        /** Sends the columns of a statement to the sink, without running the statement. */
         void describe(String sql, String level, long timeoutMillis, Sink sink);
 
-        /** Keeps a text for {@link Step#stored}. */
+        /** Stores SQL under an id, for {@link Step#stored}. */
         void store(int id, String sql);
 
-        /** Ends what runs; any thread. */
+        /** Cancels the running request. May be called from any thread. */
         void cancel();
 
-        /** Rolls back what is open, behind what runs. */
+        /** Ends the session once the running request is done, and rolls back an open transaction. */
         CompletableFuture<Void> end();
     }
 
     /**
-     * Takes an answer, on the node's thread: for each step either {@link #failed}, or {@link #columns}, any number of {@link
-     * #row}, and then {@link #done} or {@link #failed}.
+     * Receives an answer, on the node's thread. Each step gives either just {@link #failed}, or {@link #columns}, any
+     * number of {@link #row} calls, and then {@link #done} or {@link #failed}.
      */
     interface Sink {
 
         void columns(int step, List<Column> columns) throws IOException;
 
-        /** Waits while the program reads more slowly than the node. */
+        /** Receives a row. Blocks while the program reads more slowly than the node produces rows. */
         void row(@Nullable Object[] values) throws IOException;
 
         void done(long changedRows, @Nullable Long insertedRowid) throws IOException;
 
         void failed(int step, ServerError error) throws IOException;
 
-        /** @param refusal why nothing was done of all the request; null for the end of an answer */
+        /**
+         * Ends the answer.
+         *
+         * @param refusal why the whole request was refused, or null for a normal end
+         */
         void end(@Nullable ServerError refusal);
     }
 }

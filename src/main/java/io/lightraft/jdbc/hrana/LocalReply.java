@@ -8,18 +8,18 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reply of a node in this process, whose thread hands over the rows in batches. A longer one waits while the program
- * has not taken the batch before.
+ * The reply of a node in this process. The node's thread hands the rows over in batches, and waits until the program
+ * has taken the previous batch.
  */
 final class LocalReply extends Reply implements LocalNode.Sink {
 
     private static final long BATCH_BYTES = 64 << 10;
     private static final int BYTES_OF_VALUE = 24;
 
-    /** A short statement is done before a thread could be put to sleep, and woken. */
+    /** How long to spin before parking. A short statement is done faster than a thread can be parked and woken. */
     private static final long SPIN_NANOS = 50_000;
 
-    /** The node is quicker to say that the time is over, and then the session lives on. */
+    /** How much longer to wait than the node does. If the node reports the timeout, the session survives. */
     private static final long GRACE_MILLIS = 500;
 
     private record Begin(int step, List<Column> columns) {}
@@ -35,22 +35,26 @@ final class LocalReply extends Reply implements LocalNode.Sink {
     private final boolean whole;
     private Deadline deadline;
 
-    /** What is handed over; null while the node's thread collects it. */
+    /** The batch that is ready for the program, or null while the node's thread is still collecting it. */
     private volatile @Nullable List<Object> ready;
 
     private volatile boolean cutOff;
     private volatile @Nullable Thread reader;
     private volatile @Nullable Thread writer;
 
-    // Of the program's thread.
+    // Used only by the program's thread.
     private List<Object> batch = List.of();
     private int next;
 
-    // Of the node's.
+    // Used only by the node's thread.
     private List<Object> collected = new ArrayList<>();
     private long bytes;
 
-    /** @param whole whether the answer is to be there to its end before it is read */
+    /**
+     * Creates an empty reply, which the node will fill.
+     *
+     * @param whole whether the answer must be complete before the program can read it
+     */
     LocalReply(LocalStream stream, Call call, boolean whole) {
         super(stream, call);
         this.stream = stream;
@@ -94,7 +98,7 @@ final class LocalReply extends Reply implements LocalNode.Sink {
         try {
             handOver();
         } catch (IOException e) {
-            // Nobody waits for it.
+            // Nobody is waiting for the answer.
         }
     }
 
@@ -113,7 +117,7 @@ final class LocalReply extends Reply implements LocalNode.Sink {
         LockSupport.unpark(reader);
     }
 
-    /** Waits for the first batch, as an answer that never begins is one that was lost. */
+    /** Waits for the first batch. An answer that never begins counts as lost. */
     void awaitBegin() throws IOException {
         try {
             take();
@@ -145,7 +149,7 @@ final class LocalReply extends Reply implements LocalNode.Sink {
         next = 0;
     }
 
-    /** An interrupt is put aside, as it would leave open what the node has done. */
+    /** Waits for the next batch. An interrupt is deferred, since giving up would leave the outcome unknown. */
     private List<Object> sleep() throws IOException {
         boolean interrupted = false;
         reader = Thread.currentThread();
@@ -168,7 +172,7 @@ final class LocalReply extends Reply implements LocalNode.Sink {
         }
     }
 
-    /** Lets neither side wait for the other any more. Any thread. */
+    /** Stops the program and the node from waiting for each other. May be called from any thread. */
     void cutOff() {
         cutOff = true;
         LockSupport.unpark(reader);

@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A stream on a node in this process. There is no other one to go to, so it waits for this one. */
+/** A stream on a node in this process. There is no other node to switch to, so it waits until this one is ready. */
 final class LocalStream implements HranaStream {
 
-    /** How long an election may take, and longer. */
+    /** How long to wait for a leader. Longer than an election should take. */
     private static final long LEADERLESS_MILLIS = 20_000;
 
-    /** The same for migrations, which don't try again: the application would not start. */
+    /** How long migrations wait for a leader. They don't retry, so a failure keeps the application from starting. */
     private static final long LEADERLESS_MILLIS_FOR_SCHEMA = 60_000;
 
     private final LocalNode node;
@@ -83,7 +83,7 @@ final class LocalStream implements HranaStream {
     private LocalReply begin(Call call, boolean whole) throws IOException {
         LocalReply answer = new LocalReply(this, call, whole);
         reply = answer;
-        if (call.isCancelled()) { // before there was anything to cancel
+        if (call.isCancelled()) { // cancelled before there was a reply to cut off
             throw failure(new NodeException(Reason.CANCELLED, "cancelled", null), call);
         }
         return answer;
@@ -102,7 +102,7 @@ final class LocalStream implements HranaStream {
         ServerError error = answer.error();
         List<Column> columns = answer.columns();
         while (answer.nextStep()) {
-            // there is only one
+            // There is only one step.
         }
         if (error != null) {
             throw new RefusedException(200, error);
@@ -130,7 +130,7 @@ final class LocalStream implements HranaStream {
         }
     }
 
-    /** Ends the session, as with a connection that broke: nobody knows how far it has come. */
+    /** Ends the session as if its connection broke, since nobody knows how far the request got. */
     IOException failure(IOException e, Call call) {
         close();
         return e instanceof RefusedException ? e : call.failure(e);

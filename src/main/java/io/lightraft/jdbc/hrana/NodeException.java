@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 public final class NodeException extends IOException {
 
     public enum Reason {
-        /** Nothing was sent, as no node could be reached, or none of them was ready. */
+        /** Nothing was sent, because no node could be reached or none was ready. */
         NOT_SENT,
-        /** The connection broke before the answer had come. */
+        /** The connection broke before the answer arrived. */
         BROKEN,
-        /** The time was over. */
+        /** The deadline passed. */
         TIMED_OUT,
-        /** Another thread cancelled it. */
+        /** Another thread cancelled the request. */
         CANCELLED
     }
 

@@ -21,17 +21,21 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP/1.1 on one socket. By hand, because it has to be known whether a request was sent: the JDK's own client sends a POST
- * again by itself when the node hangs up, and an INSERT is done twice.
+ * HTTP/1.1 on one socket. Written by hand because the driver must know whether a request was sent. The JDK's client
+ * silently resends a POST when the node hangs up, which would run an INSERT twice.
  */
 final class NodeSocket implements Closeable {
 
-    /** Nodes hang up after a minute, and what stands in between forgets connections without a word. */
+    /**
+     * How long an idle socket is reused. Nodes hang up after a minute, and the network may drop connections silently.
+     */
     private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final long SURELY_OPEN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A machine that loses its power ends no connection, so from time to time somebody has to ask. */
+    /**
+     * How often to probe a node while waiting for its answer. A machine that loses power doesn't close its connections.
+     */
     private static final int POLL_MILLIS = 10_000;
 
     private static final int BUFFER_BYTES = 16 << 10;
@@ -41,7 +45,9 @@ final class NodeSocket implements Closeable {
     private final ClusterAddress cluster;
     private final Socket socket;
 
-    /** The same, or what is below TLS: to close that doesn't wait for who writes. */
+    /**
+     * The plain socket under TLS, or {@link #socket} itself without TLS. Closing it doesn't wait for a writing thread.
+     */
     private final Socket raw;
 
     private final InputStream in;
@@ -70,7 +76,7 @@ final class NodeSocket implements Closeable {
                         (SSLSocket) cluster.tls().createSocket(socket, node.getHostString(), node.getPort(), true);
                 SSLParameters parameters = encrypted.getSSLParameters();
                 parameters.setEndpointIdentificationAlgorithm(
-                        "HTTPS"); // whose certificate it is, not only that it is one
+                        "HTTPS"); // check the host name too, not just the signature
                 encrypted.setSSLParameters(parameters);
                 greet(encrypted);
                 return new NodeSocket(node, cluster, encrypted, socket);
@@ -86,11 +92,13 @@ final class NodeSocket implements Closeable {
         try {
             encrypted.startHandshake();
         } catch (SocketTimeoutException e) {
-            throw new SSLException("no answer to the beginning of TLS", e); // a plain port may wait for a whole line
+            throw new SSLException("no answer to the beginning of TLS", e); // a non-TLS port may wait for a whole line
         }
     }
 
-    /** Whether a request may be written to it: afterwards it would be too late to find out that nobody listens. */
+    /**
+     * Whether the socket can take another request. Once a request is written, it is too late to find the socket dead.
+     */
     boolean isUsable() {
         long idleNanos = System.nanoTime() - usedNanos;
         if (raw.isClosed() || !answered || idleNanos > MAX_IDLE_NANOS) {
@@ -101,7 +109,7 @@ final class NodeSocket implements Closeable {
         try {
             deadline = Deadline.in(1);
             in.read();
-            return false; // the end, or something that nobody asked for
+            return false; // end of stream, or data that nobody asked for
         } catch (SocketTimeoutException e) {
             return true;
         } catch (IOException e) {
@@ -122,7 +130,11 @@ final class NodeSocket implements Closeable {
                 newDeadline);
     }
 
-    /** @throws NodeException when nothing was sent, or not all, so that nothing was done of it */
+    /**
+     * Sends a request and reads the head of its response.
+     *
+     * @throws NodeException if the request was not sent completely, so that it had no effect
+     */
     private HttpAnswer exchange(String method, String path, String headers, byte[] body, Deadline newDeadline)
             throws IOException {
         String head = method + " " + path + " HTTP/1.1\r\nHost: "
@@ -140,7 +152,7 @@ final class NodeSocket implements Closeable {
         } catch (IOException e) {
             deadline = Deadline.in(cluster.connectMillis()).or(newDeadline);
             try {
-                return answer(); // the node didn't want to hear the rest, and may say why
+                return answer(); // the node may have refused the rest of the request and said why
             } catch (IOException silent) {
                 throw new NodeException(Reason.NOT_SENT, "the node hung up: " + e.getMessage(), e);
             }
@@ -149,9 +161,12 @@ final class NodeSocket implements Closeable {
         return answer();
     }
 
-    /** A socket's writes have no deadline of their own, and wait for a node that takes nothing in. */
+    /**
+     * Writes a request, and closes the socket at the deadline. Socket writes have no timeout of their own, and block if
+     * the node doesn't read.
+     */
     private void write(byte[] request, Deadline newDeadline) throws IOException {
-        if (newDeadline.isNone() || request.length <= BUFFER_BYTES) { // which the system takes at once
+        if (newDeadline.isNone() || request.length <= BUFFER_BYTES) { // a small request fits in the OS buffer
             socket.getOutputStream().write(request);
             return;
         }
@@ -171,7 +186,7 @@ final class NodeSocket implements Closeable {
                 late.close();
             }
         } catch (IOException e) {
-            // It is gone all the same.
+            // The socket is gone anyway.
         }
     }
 
@@ -213,7 +228,7 @@ final class NodeSocket implements Closeable {
         return line.toString();
     }
 
-    /** From now on, for the rest of an answer. */
+    /** Sets a new deadline for the rest of the answer. */
     void deadline(Deadline newDeadline) {
         deadline = newDeadline;
     }
@@ -232,7 +247,7 @@ final class NodeSocket implements Closeable {
         }
     }
 
-    /** Waits until the deadline, as long as the node is there. */
+    /** Socket input that waits until the deadline, as long as the node answers probes. */
     private final class PatientInput extends InputStream {
 
         private final InputStream raw;
@@ -263,7 +278,7 @@ final class NodeSocket implements Closeable {
         }
     }
 
-    /** Of an answer. Once it is read, the socket is free for the next request. */
+    /** The body of a response. Once it is read, the socket is free for the next request. */
     private final class Body extends InputStream {
 
         private final boolean chunked;
@@ -271,7 +286,11 @@ final class NodeSocket implements Closeable {
         private long left;
         private boolean done;
 
-        /** @param last whether the node hangs up behind it */
+        /**
+         * Creates a stream for the body.
+         *
+         * @param last whether the node closes the connection after this body
+         */
         Body(boolean chunked, long length, boolean last) throws IOException {
             this.chunked = chunked;
             this.last = last;
@@ -297,7 +316,7 @@ final class NodeSocket implements Closeable {
             }
             int count = in.read(bytes, offset, (int) Math.min(length, left));
             if (count < 0 && !chunked && left > Integer.MAX_VALUE) {
-                isDone(); // it has no length but the node's hanging up
+                isDone(); // a body without a length ends when the node hangs up
                 return -1;
             } else if (count < 0) {
                 throw new EOFException("the node hung up in the middle of its answer");

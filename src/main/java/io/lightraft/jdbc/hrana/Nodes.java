@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The nodes of a cluster, as all connections to it see them. Each connection begins with the next one, so that the load
- * spreads; one that failed is tried last for a while, so that a dead machine costs its time once. Thread-safe.
+ * The nodes of a cluster, shared by all connections to it. Connections start at the nodes in turn, which spreads the
+ * load. A node that failed is tried last for a while, so that a dead machine costs only one timeout. Thread-safe.
  */
 final class Nodes {
 
     private static final long MISTRUST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** How long an election may take, and longer. */
+    /** How long to wait for a leader. Longer than an election should take. */
     private static final long LEADERLESS_MILLIS = 20_000;
 
     private static final long FIRST_PAUSE_MILLIS = 20;
@@ -44,9 +44,9 @@ final class Nodes {
     }
 
     /**
-     * Connects to a node that can do its work. While some node is there but none is ready, as in an election, it waits.
+     * Connects to a node that is ready. Waits while some node is reachable but none is ready, as during an election.
      *
-     * @throws NodeException when there is none: nothing was sent
+     * @throws NodeException if no node is ready. Nothing was sent then.
      */
     NodeSocket connect(ClusterAddress cluster, Call call) throws NodeException {
         Deadline deadline = Deadline.in(LEADERLESS_MILLIS).or(call.deadline());
@@ -103,7 +103,7 @@ final class Nodes {
         }
     }
 
-    /** A node is there, and knows no leader or has to catch up. */
+    /** A node is reachable, but knows no leader or has to catch up. */
     private static final class NotReady extends IOException {
         NotReady(String message) {
             super(message);
@@ -119,7 +119,7 @@ final class Nodes {
         }
     }
 
-    /** All addresses of all hosts, from the next one on, and those that failed lately behind. */
+    /** Returns all addresses of all hosts, starting with the next in turn. Those that failed recently come last. */
     private List<InetSocketAddress> inOrder() {
         List<InetSocketAddress> nodes = new ArrayList<>();
         for (Host host : hosts) {
@@ -128,7 +128,7 @@ final class Nodes {
                     nodes.add(new InetSocketAddress(address, host.port()));
                 }
             } catch (UnknownHostException e) {
-                // The others may be known.
+                // The other hosts may resolve.
             }
         }
         if (nodes.isEmpty()) {
@@ -142,7 +142,7 @@ final class Nodes {
         return nodes;
     }
 
-    /** Tells all connections that a node did not answer. */
+    /** Records for all connections that a node did not answer. */
     void failed(InetSocketAddress node) {
         failedNanos.keySet().removeIf(old -> !failedLately(old)); // addresses come and go
         failedNanos.put(node, System.nanoTime());

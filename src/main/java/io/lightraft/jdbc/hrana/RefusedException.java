@@ -2,7 +2,9 @@ package io.lightraft.jdbc.hrana;
 
 import java.io.IOException;
 
-/** A node refused a request as a whole: nobody is logged in, say. Nothing was done, unless its code says otherwise. */
+/**
+ * A node refused a whole request, for example for lack of a login. It had no effect, unless the code says otherwise.
+ */
 public final class RefusedException extends IOException {
 
     private final int status;
@@ -14,7 +16,7 @@ public final class RefusedException extends IOException {
         this.error = error;
     }
 
-    /** HTTP's. */
+    /** Returns the HTTP status code. */
     public int status() {
         return status;
     }

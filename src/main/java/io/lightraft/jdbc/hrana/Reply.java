@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * </pre>
  *
- * The stream can't be used for anything else before the end.
+ * The stream can't be used for anything else until the reply is read to its end.
  */
 public abstract class Reply {
 
@@ -40,27 +40,29 @@ public abstract class Reply {
         this.call = call;
     }
 
-    /** What the node says next of a step. */
+    /** The kinds of parts that a reply has between the rows of its steps. */
     enum Part {
-        /** It has columns, and may have rows. */
+        /** A step begins with its columns. Rows may follow. */
         BEGIN,
-        /** It has failed before it had any. */
+        /** A step failed before it produced columns. */
         FAILURE,
-        /** Nothing about a step. */
+        /** A part that is not about a step. */
         OTHER,
         END_OF_REPLY
     }
 
-    /** Reads what comes between steps, and takes note of it. */
+    /** Reads the next part between steps, and stores its content in this reply's fields. */
     abstract Part readPart() throws IOException;
 
-    /** The next row of a step; null at its end, which is taken note of. */
+    /** Reads the next row of the step. At the end of the step, stores its outcome and returns null. */
     abstract @Nullable Object @Nullable [] readRow() throws IOException;
 
-    /** Leaves the stream, as there is no answer any more. */
+    /** Gives up the stream because the answer broke off, and returns the exception to throw. */
     abstract IOException failure(IOException e);
 
-    /** Goes to the next statement that ran; statements whose condition didn't hold are left out. */
+    /**
+     * Moves to the next statement that ran, or returns false at the end. Skips statements whose condition was false.
+     */
     public final boolean nextStep() throws IOException {
         while (inStep) {
             nextRow();
@@ -87,7 +89,9 @@ public abstract class Reply {
         return false;
     }
 
-    /** The next row of this step, null behind the last one. Then {@link #error} tells whether it came to its end. */
+    /**
+     * Returns the next row of this step, or null after the last one. Then {@link #error} shows whether the step failed.
+     */
     public final @Nullable Object @Nullable [] nextRow() throws IOException {
         if (!inStep) {
             return null;
@@ -103,12 +107,12 @@ public abstract class Reply {
         }
     }
 
-    /** Which statement of the request this is, from 0. */
+    /** Returns the index of the current statement in the request, starting at 0. */
     public final int step() {
         return step;
     }
 
-    /** Empty for a statement without a result. */
+    /** Returns the columns of the current statement. The list is empty for a statement without a result. */
     public final List<Column> columns() {
         return columns;
     }
@@ -117,27 +121,30 @@ public abstract class Reply {
         return error;
     }
 
-    /** Once all rows were read: how many rows the statement changed. */
+    /** Returns how many rows the statement changed. Valid once all its rows are read. */
     public final long changedRows() {
         return changedRows;
     }
 
-    /** Once all rows were read: the rowid of the last row that an INSERT has made; null for other statements. */
+    /**
+     * Returns the rowid of the last row that an INSERT added, or null for other statements. Valid once all rows are
+     * read.
+     */
     public final @Nullable Long insertedRowid() {
         return insertedRowid;
     }
 
-    /** Lets the rest come as slowly as it likes: what was asked for in time has begun in time. */
+    /** Sets a new deadline for the rest of the reply. The call's own deadline was met when the reply began in time. */
     public abstract void deadline(Deadline deadline);
 
-    /** Hangs up at the end, if nobody uses the stream any more. */
+    /** Closes this reply's stream, unless it is the one still in use. Called at the end of the reply. */
     public final void closeUnlessOf(HranaStream inUse) {
         if (stream != inUse) {
             stream.close();
         }
     }
 
-    /** Hangs up in the middle, and the node stops. The stream is over with it. */
+    /** Closes the stream in the middle of the reply, which makes the node stop. Does nothing if the reply has ended. */
     public final void abandon() {
         if (!ended) {
             ended = true;

@@ -6,36 +6,36 @@ import org.jspecify.annotations.Nullable;
 /**
  * An error that a node has reported.
  *
- * @param message SQLite's own words, or Lightraft's
- * @param code {@code SQLITE_CONSTRAINT}, {@code OUTCOME_UNKNOWN} and the like
- * @param extendedCode SQLite's, such as {@code SQLITE_CONSTRAINT_UNIQUE}, where it says more
+ * @param message the message, from SQLite or from Lightraft
+ * @param code a code such as {@code SQLITE_CONSTRAINT} or {@code OUTCOME_UNKNOWN}
+ * @param extendedCode SQLite's extended code, such as {@code SQLITE_CONSTRAINT_UNIQUE}, or null if it adds nothing
  */
 public record ServerError(
         String message, String code, @Nullable String extendedCode) {
 
-    /** The stream is not there any more. Nothing was done of the request that says so. */
+    /** The stream no longer exists. The request that gets this error had no effect. */
     public static final String STREAM_EXPIRED = "STREAM_EXPIRED";
 
-    /** The node hears no leader. Nothing was done; another node may do it. */
+    /** The node has no contact with a leader. The request had no effect, and another node may run it. */
     private static final String NO_LEADER = "NO_LEADER";
 
-    /** The same of a node that ends, or has to be healed. */
+    /** The node is stopping or has to be healed. The request had no effect, and another node may run it. */
     private static final String NODE_STOPPED = "NODE_STOPPED";
 
     /** The write may or may not have been done. */
     public static final String UNKNOWN = "OUTCOME_UNKNOWN";
 
-    /** Others write, or have written since the transaction began to read. */
+    /** Another transaction is writing, or has written since this one began to read. */
     public static final String BUSY = "SQLITE_BUSY";
 
     public static final String NO_STATEMENT = "SQL_NO_STATEMENT";
 
-    /** Whether another node may do it. */
+    /** Whether the error is specific to this node, so that another node may run the request. */
     public boolean isOfNode() {
         return is(NO_LEADER) || is(NODE_STOPPED);
     }
 
-    /** Whether it doesn't say what became of a COMMIT. */
+    /** Whether this error leaves the outcome of a COMMIT unknown. */
     public boolean leavesOpen() {
         return isOfNode() || is(UNKNOWN) || is(STREAM_EXPIRED);
     }

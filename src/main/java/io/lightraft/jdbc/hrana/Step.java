@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One statement of a request.
  *
- * @param sql one statement, or the number of a stored text
+ * @param sql one statement, or the id of stored SQL (see {@link #stored})
  * @param values a Long, Double, String, byte[] or null for each parameter
  */
 public record Step(When when, String sql, List<@Nullable Object> values) {
 
     private static final char STORED = '\0';
 
-    /** Whether it runs depends on the step before it, and on the stream. */
+    /** The condition under which a step runs. It depends on the previous step or on the state of the stream. */
     public enum When {
         ALWAYS,
         /** Only if the step before ran and succeeded. */
@@ -26,7 +26,7 @@ public record Step(When when, String sql, List<@Nullable Object> values) {
         OUTSIDE_TRANSACTION
     }
 
-    /** Is in no transaction, and so answered only when there is none: by an error, which costs nothing. */
+    /** An empty statement that runs only outside a transaction. Its error is a cheap way to learn that none is open. */
     public static final Step TELL_IF_OUTSIDE = new Step(When.OUTSIDE_TRANSACTION, "");
 
     public Step {
@@ -37,12 +37,14 @@ public record Step(When when, String sql, List<@Nullable Object> values) {
         this(when, sql, List.of());
     }
 
-    /** The same text as often as it is needed, though it is sent once: see {@link HranaStream#store}. */
+    /**
+     * Creates a step that refers to SQL by its id, so that the SQL is sent only once. See {@link HranaStream#store}.
+     */
     public static Step stored(When when, int id, List<@Nullable Object> values) {
         return new Step(when, STORED + Integer.toString(id), values);
     }
 
-    /** The number of its text, if that is stored; null otherwise. */
+    /** Returns the id of this step's stored SQL, or null if the step has its own SQL. */
     public @Nullable Integer storedId() {
         return !sql.isEmpty() && sql.charAt(0) == STORED ? Integer.valueOf(sql.substring(1)) : null;
     }

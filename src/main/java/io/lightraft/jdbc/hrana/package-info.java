@@ -1,7 +1,8 @@
 /**
- * The driver's side of the wire: Hrana over HTTP, on sockets and without threads; or handed to a node in this process.
- * {@link io.lightraft.jdbc.hrana.HranaStream} is where to begin. It finds a node, sends statements, and says exactly what
- * became of a request that has no answer: whether it was sent at all decides whether it may be sent again.
+ * The driver's side of the protocol: Hrana over HTTP, on plain sockets and without threads, or handed directly to a
+ * node in this process. Start reading at {@link io.lightraft.jdbc.hrana.HranaStream}. It finds a node and sends
+ * statements. If a request gets no answer, it reports whether the request was sent at all, which decides whether it may
+ * be sent again.
  */
 @NullMarked
 package io.lightraft.jdbc.hrana;

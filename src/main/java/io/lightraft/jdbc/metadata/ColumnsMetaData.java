@@ -14,14 +14,17 @@ import org.jspecify.annotations.Nullable;
 /** Describes the columns of a result for JDBC. */
 public final class ColumnsMetaData implements ResultSetMetaData {
 
-    /** The values by which types are told where the schema doesn't. */
+    /** Supplies sample values, which give a column its type if the schema declares none. */
     public interface Sample {
-        /** Of the current row, or of the first one before there is one: programs ask then, too. */
+        /**
+         * Returns the column's value in the current row. Before {@code next()} it uses the first row, since programs
+         * ask then too.
+         */
         @Nullable
         Object value(int column) throws SQLException;
     }
 
-    /** Asks a node where the columns come from, which results don't tell. */
+    /** Asks a node which tables the columns come from, since results don't include that. */
     public interface Origin {
         List<Column> describe() throws SQLException;
     }
@@ -64,7 +67,7 @@ public final class ColumnsMetaData implements ResultSetMetaData {
         return column(column).name();
     }
 
-    /** Empty for an expression. */
+    /** Returns the name of the column's table, or "" for an expression. */
     @Override
     public String getTableName(int column) throws SQLException {
         column(column);
@@ -98,7 +101,7 @@ public final class ColumnsMetaData implements ResultSetMetaData {
         return type.nameOr(type.name().isEmpty() ? sample.value(column) : null);
     }
 
-    /** Of what {@link java.sql.ResultSet#getObject(int)} gives. */
+    /** Returns the name of the class that {@link java.sql.ResultSet#getObject(int)} returns for this column. */
     @Override
     public String getColumnClassName(int column) throws SQLException {
         DeclaredType type = declared(column);
@@ -175,7 +178,7 @@ public final class ColumnsMetaData implements ResultSetMetaData {
         return false;
     }
 
-    /** By an UPDATE, as tools mean it that let people edit rows. */
+    /** Returns false, since an UPDATE can change the column. That is what tools for editing rows want to know. */
     @Override
     public boolean isReadOnly(int column) throws SQLException {
         column(column);

@@ -5,8 +5,8 @@ import java.sql.ResultSet;
 import java.sql.RowIdLifetime;
 
 /**
- * Answers of {@code DatabaseMetaData} about names and limits, which are the same for every SQLite. A limit of 0 is none, or
- * not known.
+ * Answers of {@code DatabaseMetaData} about names and limits, which are the same for every SQLite. A limit of 0 means
+ * that there is none, or that it is unknown.
  */
 abstract class FixedAnswers extends SupportedSql {
 
@@ -18,7 +18,7 @@ abstract class FixedAnswers extends SupportedSql {
                 + "VIRTUAL";
     }
 
-    /** A rowid can change, as by VACUUM, unless the table gives it a name. */
+    /** Reports rowids as unsupported. VACUUM, for example, can change a rowid that is not an INTEGER PRIMARY KEY. */
     @Override
     public RowIdLifetime getRowIdLifetime() {
         return RowIdLifetime.ROWID_UNSUPPORTED;

@@ -8,19 +8,25 @@ import org.jspecify.annotations.Nullable;
 final class KeyNames {
 
     /**
-     * @param name null for none
-     * @param deferred whether it is looked at only when the transaction ends
+     * A foreign key constraint.
+     *
+     * @param name its name, or null if it has none
+     * @param deferred whether it is checked only when the transaction commits
      */
     record ForeignKey(@Nullable String name, boolean deferred) {}
 
     private @Nullable String primaryKey;
 
-    /** In the order in which they were written. */
+    /** The foreign keys, in the order in which they are declared. */
     private final List<ForeignKey> foreignKeys = new ArrayList<>();
 
     private boolean autoIncrement;
 
-    /** @param createTable null for a table that SQLite has made by itself */
+    /**
+     * Parses a table's definition.
+     *
+     * @param createTable the CREATE TABLE statement, or null for a table that SQLite created itself
+     */
     KeyNames(@Nullable String createTable) {
         SqlScanner scanner = new SqlScanner(createTable == null ? "" : createTable);
         String name = null;
@@ -36,7 +42,7 @@ final class KeyNames {
         }
     }
 
-    /** Returns the name that the next constraint has, as far as it is known. */
+    /** Processes one token. Returns the name of the upcoming constraint, or null if it has none so far. */
     private @Nullable String read(SqlScanner scanner, String word, String before, @Nullable String name) {
         if (before.equals("CONSTRAINT")) {
             return scanner.name();
@@ -66,7 +72,11 @@ final class KeyNames {
         return autoIncrement;
     }
 
-    /** @param id as {@code pragma_foreign_key_list} has it, which counts from the last one */
+    /**
+     * Returns a foreign key by its id.
+     *
+     * @param id the id from {@code pragma_foreign_key_list}, which counts backwards from the last key
+     */
     ForeignKey foreignKey(long id) {
         int index = foreignKeys.size() - 1 - (int) id;
         return index < 0 ? new ForeignKey(null, false) : foreignKeys.get(index);

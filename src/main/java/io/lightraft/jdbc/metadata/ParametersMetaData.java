@@ -8,8 +8,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Describes the parameters of a statement for JDBC, by its text alone. Asks nobody: programs call this for each null that
- * they set. SQLite's parameters have no types, so a text stands for all.
+ * Describes the parameters of a statement for JDBC, from its SQL alone. It never asks a node, because programs call it
+ * for every null that they set. SQLite's parameters have no types, so all are reported as VARCHAR.
  */
 public final class ParametersMetaData implements ParameterMetaData {
 
@@ -19,7 +19,7 @@ public final class ParametersMetaData implements ParameterMetaData {
         this.count = count(sql);
     }
 
-    /** How many values a statement wants: {@code ?3} alone wants three, and a name counts once. */
+    /** Counts the values that a statement needs. {@code ?3} alone needs three, and a repeated name counts once. */
     private static int count(String sql) {
         Set<String> names = new HashSet<>();
         int count = 0;

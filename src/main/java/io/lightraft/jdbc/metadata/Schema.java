@@ -7,15 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the schema by queries, and makes results of it in the form that JDBC wants. */
+/** Runs queries on the schema, and builds result sets in the form that JDBC specifies. */
 public interface Schema {
 
-    /** The rows of a query, which begins no transaction. */
+    /** Runs a query without beginning a transaction, and returns its rows. */
     List<@Nullable Object[]> query(String sql, @Nullable Object... values) throws SQLException;
 
     ResultSet result(List<Column> columns, List<@Nullable Object[]> rows);
 
-    /** @param names of the columns, divided by blanks */
+    /**
+     * Builds a result set whose columns have no declared type.
+     *
+     * @param names the column names, separated by spaces
+     */
     default ResultSet result(String names, List<@Nullable Object[]> rows) {
         List<Column> columns = new ArrayList<>();
         for (String name : names.split(" ")) {

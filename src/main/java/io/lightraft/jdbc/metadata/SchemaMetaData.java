@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Tables, columns, keys and indexes, each by one query. */
+/** Answers of {@code DatabaseMetaData} about tables, columns, keys and indexes, found by querying the schema. */
 public final class SchemaMetaData extends EmptyAnswers {
 
     private static final long UNLIMITED = 2_000_000_000;
@@ -27,7 +27,11 @@ public final class SchemaMetaData extends EmptyAnswers {
     private final String driverVersion;
     private @Nullable String version;
 
-    /** @param user null for nobody */
+    /**
+     * Creates the metadata of a connection.
+     *
+     * @param user the user's name, or null if there is none
+     */
     public SchemaMetaData(
             Schema schema, Connection connection, String url, @Nullable String user, String driverVersion) {
         super(schema);
@@ -52,7 +56,7 @@ public final class SchemaMetaData extends EmptyAnswers {
         return user;
     }
 
-    /** By which Hibernate, Liquibase, Flyway and Spring know what SQL to write. */
+    /** Returns "SQLite". Hibernate, Liquibase, Flyway and Spring choose their SQL dialect by this name. */
     @Override
     public String getDatabaseProductName() {
         return "SQLite";
@@ -188,7 +192,7 @@ public final class SchemaMetaData extends EmptyAnswers {
             column[0],
             column[1],
             (long) reported(type),
-            // What has no type is as good as one; Hibernate's validation fails at an empty name.
+            // A column without a type behaves like a BLOB, and Hibernate's validation fails on an empty name.
             type.name().isEmpty() ? "BLOB" : type.name(),
             type.precision() == 0 ? UNLIMITED : type.precision(),
             null,
@@ -211,7 +215,10 @@ public final class SchemaMetaData extends EmptyAnswers {
         };
     }
 
-    /** An INTEGER of SQLite has 64 bits, and programs compare this with the types of their fields. */
+    /**
+     * Returns the JDBC type to report for a column. INTEGER becomes BIGINT, because it has 64 bits in SQLite and
+     * programs compare it with the types of their fields.
+     */
     private static int reported(DeclaredType type) {
         int jdbcType = type.name().isEmpty() ? Types.VARCHAR : type.jdbcType(null);
         return jdbcType == Types.INTEGER ? Types.BIGINT : jdbcType;
@@ -229,7 +236,9 @@ public final class SchemaMetaData extends EmptyAnswers {
         return schema.result("TABLE_CAT TABLE_SCHEM TABLE_NAME COLUMN_NAME KEY_SEQ PK_NAME", rows);
     }
 
-    /** Table, column, place in the key, and CREATE TABLE. */
+    /**
+     * Returns a row for each primary key column: the table, the column, its position in the key, and the CREATE TABLE.
+     */
     private List<@Nullable Object[]> primaryKeys(@Nullable String table) throws SQLException {
         return schema.query("""
                 SELECT t.name, c.name, c.pk, t.sql FROM sqlite_schema t JOIN pragma_table_info(t.name) c
@@ -261,7 +270,11 @@ public final class SchemaMetaData extends EmptyAnswers {
         return keys(parentCatalog, parentSchema, parentTable, foreignTable, 6);
     }
 
-    /** @param sortedBy the column with the name of the other table */
+    /**
+     * Returns the foreign keys from a child table to a parent table. Null stands for any table.
+     *
+     * @param sortedBy the index of the result column to sort by, which has the name of the other table
+     */
     private ResultSet keys(
             @Nullable String catalog,
             @Nullable String schemaName,
@@ -360,7 +373,7 @@ public final class SchemaMetaData extends EmptyAnswers {
                 rows);
     }
 
-    /** The primary key; a table without one has none that lasts. */
+    /** Returns the primary key. A table without one has no lasting row identifier. */
     @Override
     public ResultSet getBestRowIdentifier(
             @Nullable String catalog, @Nullable String schemaName, @Nullable String table, int scope, boolean nullable)

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Goes through a text from token to token, past blanks and comments. */
+/** Splits SQL into tokens, skipping whitespace and comments. */
 public final class SqlScanner {
 
-    /** The words by which one is known. */
+    /** How many characters at the start of a statement are enough to recognize CREATE TRIGGER. */
     private static final int MAX_TRIGGER_CHARS = "CREATE TEMPORARY TRIGGER x".length();
 
     private final String sql;
@@ -18,7 +18,7 @@ public final class SqlScanner {
         this.sql = sql;
     }
 
-    /** Whether there is another token, which it goes to. */
+    /** Moves to the next token, and returns whether there is one. */
     public boolean next() {
         start = end;
         while (start < sql.length()) {
@@ -37,7 +37,7 @@ public final class SqlScanner {
         return false;
     }
 
-    /** The statements of a text, each without its semicolon; those within a trigger are part of it. */
+    /** Splits SQL into statements, without their semicolons. The statements in a trigger's body stay in the trigger. */
     public static List<String> statements(String sql) {
         List<String> statements = new ArrayList<>();
         SqlScanner scanner = new SqlScanner(sql);
@@ -67,7 +67,7 @@ public final class SqlScanner {
         char first = first();
         if (first == '\'' || first == '"' || first == '`') {
             int close = behind(String.valueOf(first), start + 1);
-            while (close < sql.length() && sql.charAt(close) == first) { // a doubled quote is one of the text
+            while (close < sql.length() && sql.charAt(close) == first) { // a doubled quote is an escaped quote
                 close = behind(String.valueOf(first), close + 1);
             }
             return close;
@@ -92,13 +92,13 @@ public final class SqlScanner {
         return Character.isLetterOrDigit(c) || c == '_' || c > 0x7F;
     }
 
-    /** Whether a value can be bound to it. */
+    /** Whether the token is a parameter, to which a value can be bound. */
     public boolean isParameter() {
         char first = first();
         return first == '?' || first == ':' || first == '@' || first == '$';
     }
 
-    /** Where the token ends in the text. */
+    /** Returns the position just after the token. */
     public int end() {
         return end;
     }
@@ -107,17 +107,19 @@ public final class SqlScanner {
         return sql.charAt(start);
     }
 
-    /** As it stands there. */
+    /** Returns the token exactly as written. */
     public String text() {
         return sql.substring(start, end);
     }
 
-    /** In capitals, as keywords are compared; names in quotes are none. */
+    /**
+     * Returns the token in upper case, to compare with keywords. A quoted name keeps its quotes, so it never matches.
+     */
     public String word() {
         return text().toUpperCase(Locale.ROOT);
     }
 
-    /** What a name means, without its quotes. */
+    /** Returns the token as a name, without its quotes. */
     public String name() {
         String text = text();
         char first = first();

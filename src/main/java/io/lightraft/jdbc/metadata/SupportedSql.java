@@ -5,8 +5,8 @@ import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 
 /**
- * Answers of {@code DatabaseMetaData} about the SQL that is supported. These answers are the same for every SQLite, and
- * those that xerial's driver gives.
+ * Answers of {@code DatabaseMetaData} about the supported SQL. They are the same for every SQLite, and match those of
+ * xerial's driver.
  */
 abstract class SupportedSql implements DatabaseMetaData {
 

@@ -1,4 +1,4 @@
-/** What a driver tells of a database, of a result and of a statement. Asks the database by ordinary queries. */
+/** JDBC metadata about the database, a result or a statement. The schema is read with ordinary queries. */
 @NullMarked
 package io.lightraft.jdbc.metadata;
 

@@ -35,7 +35,9 @@ final class Defaults {
         }
     }
 
-    /** The prefixes of all properties that may be such a URL: an application can have a second data source. */
+    /**
+     * Returns the prefixes of all properties that may hold a JDBC URL. An application can have several data sources.
+     */
     private static Set<String> dataSources(ConfigurableEnvironment environment) {
         Set<String> prefixes = new HashSet<>(Set.of(MAIN));
         for (PropertySource<?> source : environment.getPropertySources()) {
@@ -50,7 +52,10 @@ final class Defaults {
         return prefixes;
     }
 
-    /** As it was written: to resolve its placeholders here could fail, and keep an application from starting. */
+    /**
+     * Returns a URL property, or "" if it is not set. Placeholders inside the URL are not resolved, since that could
+     * fail here and keep the application from starting.
+     */
     private static String url(ConfigurableEnvironment environment, String name) {
         for (PropertySource<?> source : environment.getPropertySources()) {
             Object url = source.getProperty(name);
@@ -61,12 +66,12 @@ final class Defaults {
         return "";
     }
 
-    /** For {@code ${DATABASE_URL}}, where the URL as a whole stands elsewhere. */
+    /** Resolves a URL that starts with a placeholder, such as {@code ${DATABASE_URL}}. */
     private static String withoutPlaceholder(ConfigurableEnvironment environment, String url) {
         try {
             return url.startsWith("${") ? environment.resolvePlaceholders(url) : url;
         } catch (RuntimeException e) {
-            return url; // whoever needs it will say so
+            return url; // the code that needs the URL will report the problem
         }
     }
 }

@@ -13,14 +13,18 @@ import org.springframework.data.convert.WritingConverter;
 import org.springframework.data.jdbc.core.mapping.JdbcValue;
 
 /**
- * Converters for dates and times without a zone. Spring Data's own make moments of them in the JVM's zone, which the driver
- * writes in another one: a date would be the day before.
+ * Converters for dates and times without a time zone. Spring Data's own converters turn them into instants in the JVM's
+ * zone. The driver writes instants in another zone, so a date could become the day before.
  */
 final class LocalTimes {
 
     private LocalTimes() {}
 
-    /** @param zone in which the driver writes moments */
+    /**
+     * Returns the converters.
+     *
+     * @param zone the time zone in which the driver writes instants
+     */
     static List<Object> converters(ZoneId zone) {
         return List.of(
                 new WriteDate(),

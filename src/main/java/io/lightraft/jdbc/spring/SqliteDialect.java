@@ -14,10 +14,10 @@ import org.springframework.data.relational.core.sql.LockOptions;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcOperations;
 
-/** What Spring Data JDBC has to know of SQLite's SQL. */
+/** The SQLite dialect for Spring Data JDBC. */
 public final class SqliteDialect extends AbstractDialect implements JdbcDialect {
 
-    /** OFFSET can't stand alone, and -1 is no limit. */
+    /** SQLite's LIMIT clause. OFFSET needs a LIMIT before it, and -1 means no limit. */
     private static final LimitClause LIMIT = new LimitClause() {
         @Override
         public String getLimit(long limit) {
@@ -40,7 +40,7 @@ public final class SqliteDialect extends AbstractDialect implements JdbcDialect 
         }
     };
 
-    /** Transactions are serializable, so there are no locks to ask for. */
+    /** An empty lock clause. Transactions are serializable, so there are no locks to ask for. */
     private static final LockClause LOCK = new LockClause() {
         @Override
         public String getLock(LockOptions options) {
@@ -59,7 +59,7 @@ public final class SqliteDialect extends AbstractDialect implements JdbcDialect 
         this.zone = zone;
     }
 
-    /** Where this driver is in use; empty for other databases, and other drivers. */
+    /** Returns this dialect if the connection is from this driver, and empty for other databases and drivers. */
     static Optional<Dialect> of(JdbcOperations operations) {
         return operations.execute((ConnectionCallback<Optional<Dialect>>) connection -> connection.isWrapperFor(
                         Zoned.class)

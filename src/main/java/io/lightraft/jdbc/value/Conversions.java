@@ -76,16 +76,20 @@ public final class Conversions {
         return type == Object.class || TYPES.containsKey(type);
     }
 
-    /** @param type one that {@link #isKnown} */
+    /**
+     * Converts a SQLite value to a Java type. Null stays null.
+     *
+     * @param type a type for which {@link #isKnown} is true
+     */
     public static @Nullable Object to(Class<?> type, @Nullable Object value, Moments moments) throws SQLException {
         Conversion conversion = TYPES.get(type);
         return value == null || conversion == null ? null : conversion.of(value, moments);
     }
 
     /**
-     * What programs expect that don't say what they want: the column's type decides, as long as the value fits it.
+     * Converts a value for a program that names no Java type. The column's declared type decides, if the value fits it.
      *
-     * @param value as SQLite has it
+     * @param value a Long, Double, String, byte[] or null
      */
     public static @Nullable Object byType(DeclaredType type, @Nullable Object value, Moments moments) {
         if (value == null) {
@@ -110,7 +114,7 @@ public final class Conversions {
                 default:
             }
         } catch (SQLException e) {
-            return value; // SQLite lets anything stand in any column
+            return value; // SQLite allows any value in any column
         }
         return value instanceof Long number && number == number.intValue() ? (Object) number.intValue() : value;
     }

@@ -8,11 +8,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JDBC type of a column, by the type that it was declared with. SQLite lets anything stand in any column, so where a
- * type says nothing the value does.
+ * A column's declared type, which gives its JDBC type. SQLite allows any value in any column, so the value decides if
+ * the declared type says nothing.
  *
- * @param name in capitals, without what stands in parentheses; empty for none
- * @param precision and scale as in {@code DECIMAL(10, 2)}; 0 for none
+ * @param name the type name in upper case, without the part in parentheses, or "" if there is none
+ * @param precision the 10 in {@code DECIMAL(10, 2)}, or 0 if not given
+ * @param scale the 2 in {@code DECIMAL(10, 2)}, or 0 if not given
  */
 public record DeclaredType(String name, int precision, int scale) {
 
@@ -45,7 +46,11 @@ public record DeclaredType(String name, int precision, int scale) {
             Map.entry("VARBINARY", Types.VARBINARY),
             Map.entry("BLOB", Types.BLOB));
 
-    /** @param declared as in CREATE TABLE; null for an expression */
+    /**
+     * Parses a declared type.
+     *
+     * @param declared the type as written in CREATE TABLE, or null for an expression
+     */
     public static DeclaredType of(@Nullable String declared) {
         Matcher parts = FORM.matcher(declared == null ? "" : declared.replace('\n', ' '));
         if (!parts.matches()) {
@@ -62,9 +67,10 @@ public record DeclaredType(String name, int precision, int scale) {
     }
 
     /**
-     * One of {@link Types}: of the name, by SQLite's rules for the rest, or of the value if there is no name.
+     * Returns the constant from {@link Types}. Well-known names map directly, and others follow SQLite's affinity
+     * rules. If no rule matches, the value decides.
      *
-     * @param value as SQLite has it
+     * @param value a Long, Double, String, byte[] or null
      */
     public int jdbcType(@Nullable Object value) {
         Integer known = KNOWN.get(name);
@@ -88,7 +94,7 @@ public record DeclaredType(String name, int precision, int scale) {
         return value == null ? Types.NUMERIC : Types.VARCHAR;
     }
 
-    /** As a result's metadata name it: never empty. */
+    /** Returns the type name for result metadata: the declared name, or else the type of the value. Never empty. */
     public String nameOr(@Nullable Object value) {
         if (!name.isEmpty()) {
             return name;

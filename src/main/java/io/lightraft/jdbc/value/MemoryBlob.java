@@ -10,7 +10,7 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.Arrays;
 
-/** Bytes in memory. What is changed here reaches the database by being set as a parameter. */
+/** A Blob in memory. Changes reach the database only when the Blob is set as a parameter. */
 public final class MemoryBlob implements Blob {
 
     private byte[] bytes;

@@ -15,7 +15,7 @@ import java.sql.NClob;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 
-/** A text in memory. What is changed here reaches the database by being set as a parameter. */
+/** A Clob in memory. Changes reach the database only when the Clob is set as a parameter. */
 public final class MemoryClob implements NClob {
 
     private final StringBuilder text;
@@ -60,7 +60,7 @@ public final class MemoryClob implements NClob {
         return new StringReader(getSubString(position, (int) Math.min(length, Integer.MAX_VALUE)));
     }
 
-    /** In UTF-8, which has the same bytes for ASCII. */
+    /** Returns the text as UTF-8, which has the same bytes as ASCII for ASCII text. */
     @Override
     public InputStream getAsciiStream() {
         return new ByteArrayInputStream(text.toString().getBytes(StandardCharsets.UTF_8));

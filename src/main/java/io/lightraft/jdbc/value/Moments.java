@@ -24,10 +24,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes dates and times, for which SQLite has no type. They are written as texts that its functions understand,
- * and that sort as time goes: {@code 2026-12-22 10:11:12.345}. A moment ({@link Timestamp}, {@link Instant}) is written in
- * one zone, whatever that of the JVM is; what has no zone (LocalDateTime, LocalDate, {@link java.sql.Date}) is written as
- * it is. Read is also what others have written: other forms of text, milliseconds since 1970, days of the Julian calendar.
+ * Reads and writes dates and times, for which SQLite has no type. They are written as text that SQLite's functions
+ * understand and that sorts chronologically: {@code 2026-12-22 10:11:12.345}.
+ *
+ * <p>An instant ({@link Timestamp}, {@link Instant}) is written in one fixed time zone, whatever the JVM's zone is. A
+ * value without a zone (LocalDateTime, LocalDate, {@link java.sql.Date}) is written as it is. Reading also accepts what
+ * other programs write: other text formats, milliseconds since 1970, and Julian day numbers.
  */
 public record Moments(ZoneId zone, boolean asMillis) {
 
@@ -48,7 +50,7 @@ public record Moments(ZoneId zone, boolean asMillis) {
     private static final double JULIAN_DAY_OF_1970 = 2440587.5;
     private static final double MILLIS_OF_DAY = 86_400_000;
 
-    /** What SQLite is given for a value, or null if it has nothing to do with time. */
+    /** Converts a date or time to the value that SQLite stores. Returns null if the value is not a date or time. */
     public @Nullable Object write(Object value, @Nullable Calendar calendar) {
         ZoneId of = calendar == null ? null : calendar.getTimeZone().toZoneId();
         if (value instanceof java.util.Date date && asMillis) {
@@ -56,7 +58,7 @@ public record Moments(ZoneId zone, boolean asMillis) {
         } else if (value instanceof Timestamp moment) {
             return moment(moment.toInstant(), of);
         } else if (value instanceof java.sql.Date date) {
-            // Before 1900 Java's older classes have other zones.
+            // Before 1900, Java's legacy date classes use other zone offsets than java.time.
             return (of == null ? date.toLocalDate() : local(date, of).toLocalDate()).toString();
         } else if (value instanceof Time time) {
             return TIME.format(local(time, of));
@@ -83,12 +85,12 @@ public record Moments(ZoneId zone, boolean asMillis) {
         return DATE_TIME.format(instant.atZone(otherZone == null ? zone : otherZone));
     }
 
-    /** These two are days and times of the JVM's zone, unless a calendar says otherwise. */
+    /** Places a {@code java.sql.Date} or {@code Time} in the given time zone, or in the JVM's if that is null. */
     private static ZonedDateTime local(java.util.Date value, @Nullable ZoneId otherZone) {
         return Instant.ofEpochMilli(value.getTime()).atZone(otherZone == null ? ZoneId.systemDefault() : otherZone);
     }
 
-    /** What stands in a column, null for NULL and an empty text. */
+    /** Reads a column's value as an instant. Returns null for NULL and for empty text. */
     public @Nullable Instant instant(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         if (value instanceof Long millis) {
             return Instant.ofEpochMilli(millis);
@@ -100,7 +102,7 @@ public record Moments(ZoneId zone, boolean asMillis) {
                         .toInstant();
     }
 
-    /** The same as it was written, without a zone. */
+    /** Reads a column's value as a date and time without a zone. Returns null for NULL and for empty text. */
     public @Nullable LocalDateTime dateTime(@Nullable Object value) throws SQLException {
         if (value == null || value.equals("")) {
             return null;
@@ -124,7 +126,7 @@ public record Moments(ZoneId zone, boolean asMillis) {
                                 .toLocalDateTime();
             }
         } catch (DateTimeException e) {
-            // told below
+            // reported below
         }
         throw new SQLDataException("'" + text + "' is no date or time.", "22007");
     }

@@ -20,9 +20,10 @@ public final class Parameters {
     private Parameters() {}
 
     /**
-     * Numbers with a fraction that has to be exact go as text: a column that holds numbers makes a number of it.
+     * Converts a parameter to a SQLite value. Exact decimals are sent as text, which a numeric column turns into a
+     * number.
      *
-     * @param calendar whose zone dates and times are meant in; null for the usual one
+     * @param calendar gives the time zone of dates and times, or null for the default zone
      */
     public static @Nullable Object toSqlite(@Nullable Object value, Moments moments, @Nullable Calendar calendar)
             throws SQLException {
@@ -61,7 +62,11 @@ public final class Parameters {
         return value.toString();
     }
 
-    /** @param type one of {@link java.sql.Types}: it decides only where a text or a number could be meant */
+    /**
+     * Converts a parameter for which the program named an SQL type.
+     *
+     * @param type a constant from {@link java.sql.Types}. It matters only for values that could be text or a number.
+     */
     public static @Nullable Object toSqlite(@Nullable Object value, int type, Moments moments) throws SQLException {
         return switch (type) {
             case java.sql.Types.BIT, java.sql.Types.BOOLEAN ->
@@ -86,7 +91,7 @@ public final class Parameters {
         };
     }
 
-    /** @param length how many bytes are wanted at most */
+    /** Reads at most {@code length} bytes from a stream. */
     public static byte[] bytes(InputStream stream, long length) throws SQLException {
         try {
             return stream.readNBytes((int) Math.min(length, Integer.MAX_VALUE));
@@ -95,7 +100,7 @@ public final class Parameters {
         }
     }
 
-    /** @param length how many characters are wanted at most */
+    /** Reads at most {@code length} characters from a reader. */
     public static String text(Reader reader, long length) throws SQLException {
         try {
             StringWriter text = new StringWriter();

@@ -17,10 +17,10 @@ public final class Values {
     private static final Pattern INTEGER = Pattern.compile("\\s*([+-]?\\d+)");
     private static final Pattern REAL = Pattern.compile("\\s*([+-]?(?:\\d+\\.?\\d*|\\.\\d+)(?:[eE][+-]?\\d+)?)");
 
-    /** That SQLite shows of a real number. */
+    /** How many significant digits SQLite shows of a real number. */
     private static final MathContext DIGITS = new MathContext(17);
 
-    /** That it shows if the two behind them say nothing. */
+    /** How many digits SQLite shows if the last two of the 17 add nothing. */
     private static final MathContext FEWER_DIGITS = new MathContext(15);
 
     private static final int UUID_BYTES = 16;
@@ -33,7 +33,10 @@ public final class Values {
                 : value instanceof Double number ? shown(number) : value.toString();
     }
 
-    /** As SQLite writes it, but for the 17th digit, which it doesn't always round; both are the same number. */
+    /**
+     * Formats a real number as SQLite does. The 17th digit may differ, because SQLite doesn't always round it, but both
+     * texts stand for the same number.
+     */
     private static String shown(double number) {
         if (Double.isInfinite(number)) {
             return number > 0 ? "Inf" : "-Inf";
@@ -57,7 +60,7 @@ public final class Values {
                 + String.format("e%s%02d", exponent < 0 ? "-" : "+", Math.abs(exponent));
     }
 
-    /** The number that a text begins with, and 0 for none or NULL. */
+    /** Converts a value to a double. Text gives the number that it begins with, or 0 if there is none. NULL gives 0. */
     public static double real(@Nullable Object value) {
         if (value instanceof Number number) {
             return number.doubleValue();
@@ -66,7 +69,7 @@ public final class Values {
         return digits.lookingAt() ? Double.parseDouble(digits.group(1)) : 0;
     }
 
-    /** The same as an integer, cut behind the point. */
+    /** Converts a value to an integer, dropping any fraction. Text gives the integer that it begins with, or 0. */
     private static BigInteger whole(@Nullable Object value) {
         if (value instanceof Double real) {
             return new BigDecimal(real.isInfinite() ? Math.copySign(Double.MAX_VALUE, real) : real).toBigInteger();
@@ -77,7 +80,11 @@ public final class Values {
         return digits.lookingAt() ? new BigInteger(digits.group(1)) : BigInteger.ZERO;
     }
 
-    /** @throws SQLException when it is not within the limits */
+    /**
+     * Converts a value to an integer, dropping any fraction.
+     *
+     * @throws SQLException if the integer is not between {@code min} and {@code max}
+     */
     public static long integer(@Nullable Object value, long min, long max) throws SQLException {
         BigInteger whole = whole(value);
         if (whole.compareTo(BigInteger.valueOf(min)) < 0 || whole.compareTo(BigInteger.valueOf(max)) > 0) {
@@ -89,12 +96,16 @@ public final class Values {
         return whole.longValue();
     }
 
-    /** Whether it is a number other than 0, so that the text 'true' is false. */
+    /** Whether the value, converted to an integer, is not 0. So 0.5 and the text 'true' are false. */
     public static boolean truth(@Nullable Object value) {
         return whole(value).signum() != 0;
     }
 
-    /** @throws SQLException for a text that is no number, or more than one */
+    /**
+     * Converts a value to a BigDecimal.
+     *
+     * @throws SQLException if the value is text that is not exactly one number
+     */
     public static BigDecimal decimal(Object value) throws SQLException {
         try {
             return value instanceof Long number ? BigDecimal.valueOf(number) : new BigDecimal(text(value));
@@ -108,7 +119,7 @@ public final class Values {
         return value instanceof byte[] bytes ? bytes : text(value).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** From its text, or from 16 bytes, as Hibernate writes it. */
+    /** Converts a value to a UUID, either from text or from 16 bytes, as Hibernate writes it. */
     public static UUID uuid(Object value) throws SQLException {
         if (value instanceof byte[] bytes && bytes.length == UUID_BYTES) {
             java.nio.ByteBuffer parts = java.nio.ByteBuffer.wrap(bytes);

@@ -1,6 +1,6 @@
 /**
- * Between Java's types and SQLite's five: what a parameter is sent as, and what comes out of a column. Knows nothing of
- * connections.
+ * Converts between Java's types and SQLite's five storage classes, for parameters and for column values. Knows nothing
+ * about connections.
  */
 @NullMarked
 package io.lightraft.jdbc.value;
