@@ -127,10 +127,10 @@ final class DiskFiles implements LogFiles {
         lock.close();
     }
 
-    /** Positional reads and writes only, so threads need no lock between them. */
+    /** An open file. It uses only positional reads and writes, so threads need no lock. */
     private record DiskFile(FileChannel channel) implements OpenFile {
 
-        // The JDK copies heap buffers through an off-heap one as large as what is written, and keeps it.
+        // The JDK copies a heap buffer through an off-heap buffer of the same size, and keeps that one.
         private static final int CHUNK_BYTES = 1 << 20;
 
         @Override

@@ -27,12 +27,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The log of one node: entries and hard state in segment files, made durable in batches of one write and one fsync.
  *
- * <p>{@link #append}, {@link #installSnapshot}, {@link #compactTo} and {@link #sync} belong to the storage thread,
- * {@link LogStorage} to the raft loop. What is appended is visible to readers at once, before it is durable: the core
- * holds such entries itself until it hears the acknowledgement, and reads the same ones here or there. A third thread,
- * the log's own, loads entries that fell out of memory, allocates the next segment and deletes old ones.
+ * <p>{@link #append}, {@link #installSnapshot}, {@link #compactTo} and {@link #sync} are for the storage thread, and
+ * the {@link LogStorage} methods are for the raft loop. Appended entries are visible to readers at once, before they
+ * are durable: the core keeps such entries itself until they are acknowledged, so it reads the same ones either way. A
+ * third thread, the log's own, loads entries that are no longer in memory, allocates the next segment and deletes old
+ * ones.
  *
- * <p>None of these threads may be interrupted while it is in here: the JDK closes a file under an interrupted thread.
+ * <p>None of these threads may be interrupted while it uses the log: the JDK closes a file when a thread that uses it
+ * is interrupted.
  */
 public final class DurableLog implements LogStorage, AutoCloseable {
 
@@ -52,7 +54,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
     private boolean deletionDue;
     private volatile LogListener listener = new LogListener() {};
 
-    /** Why nothing can be written any more. */
+    /** The failure that has stopped all writing; null while the log works. */
     private volatile StorageException.@Nullable Failed failure;
 
     private DurableLog(
@@ -94,16 +96,16 @@ public final class DurableLog implements LogStorage, AutoCloseable {
         return open(DiskFiles.open(directory), identity, options, maintenance);
     }
 
-    /** The same for a command that has one thread: what is not in memory is loaded while it waits. */
+    /** Opens the log for a single-threaded command. Entries that are not in memory are loaded on the calling thread. */
     public static DurableLog openOffline(Path directory, LogIdentity identity) {
         return open(DiskFiles.open(directory), identity, DurableLogOptions.DEFAULTS, Runnable::run);
     }
 
     /**
-     * The same on another file system, which the log closes in the end.
+     * Opens the log on the given file system. Closing the log closes the file system too.
      *
-     * @param maintenance where loads, preparations and deletions run, one at a time; shut down by {@link #close} when
-     *     it is an {@link ExecutorService}
+     * @param maintenance runs loads, preparations and deletions, one at a time; shut down by {@link #close} if it is an
+     *     {@link ExecutorService}
      */
     public static DurableLog open(
             LogFiles files, LogIdentity identity, DurableLogOptions options, Executor maintenance) {
@@ -120,19 +122,18 @@ public final class DurableLog implements LogStorage, AutoCloseable {
         }
     }
 
-    /** To be called before anybody else uses the log. */
+    /** Sets the listener. Call this before anything else uses the log. */
     public void listen(LogListener newListener) {
         listener = newListener;
     }
 
     /**
-     * Adds to the batch that the next {@link #sync} makes durable. Entries from the first one's index on supersede
-     * what the log holds there.
+     * Adds to the batch that the next {@link #sync} makes durable. The entries replace whatever the log holds from the
+     * first one's index on.
      *
-     * @param hardStateOrEmpty {@link HardState#EMPTY} when it has not changed
-     * @throws IllegalArgumentException when the entries leave a gap or overwrite what was compacted; nothing has
-     *     changed then
-     * @throws StorageException.Failed as {@link #sync}; a batch that grows too large is written in parts
+     * @param hardStateOrEmpty the new hard state, or {@link HardState#EMPTY} if it has not changed
+     * @throws IllegalArgumentException if the entries leave a gap or overwrite compacted ones; nothing has changed then
+     * @throws StorageException.Failed as in {@link #sync}, because a batch that grows too large is written in parts
      */
     public void append(HardState hardStateOrEmpty, List<Entry> entries) {
         requireAlive();
@@ -166,7 +167,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
         }
     }
 
-    /** The size of its files on disk. Any thread. */
+    /** Returns the total size of the log's files on disk. Thread-safe. */
     public long fileBytes() {
         return store.all().stream()
                 .mapToLong(segment -> segment.header().fileBytes())
@@ -208,13 +209,13 @@ public final class DurableLog implements LogStorage, AutoCloseable {
     }
 
     /**
-     * The log restarts after the snapshot, and the hard state's term is at least that of the snapshot. Part of the
+     * Restarts the log after a snapshot, and raises the hard state's term to at least the snapshot's. Part of the
      * batch, like {@link #append}.
      */
     public void installSnapshot(SnapshotMetadata metadata) {
         requireAlive();
         if (hardState.term() < metadata.term()) {
-            // Else a crash right behind it would leave a node that knows a lower term than its own log.
+            // Otherwise a crash right after this would leave a node whose term is lower than that of its own log.
             hardState = new HardState(metadata.term(), 0, hardState.commit());
             batch.hardState(hardState);
         }
@@ -225,11 +226,11 @@ public final class DurableLog implements LogStorage, AutoCloseable {
     }
 
     /**
-     * Entries up to {@code index} are gone for readers at once. Part of the batch, like {@link #append}; the files
-     * that only they needed are deleted after the next {@link #sync}. An index that is compacted already changes
-     * nothing.
+     * Discards the entries up to {@code index}; readers no longer see them. Part of the batch, like {@link #append}:
+     * files that are no longer needed are deleted after the next {@link #sync}. Does nothing if the index is already
+     * compacted.
      *
-     * @throws IllegalArgumentException when the index lies after the last entry
+     * @throws IllegalArgumentException if the index is after the last entry
      */
     public void compactTo(long index) {
         requireAlive();
@@ -242,7 +243,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
         deletionDue = true;
     }
 
-    /** Sets the snapshot that {@link #snapshot} returns from now on. Any thread. */
+    /** Sets the snapshot that {@link #snapshot} returns from now on. Thread-safe. */
     public void setSnapshot(Snapshot snapshot) {
         memory.setSnapshot(snapshot);
     }
@@ -268,8 +269,8 @@ public final class DurableLog implements LogStorage, AutoCloseable {
     }
 
     /**
-     * As the interface says; but the list also ends where memory does, after at least one entry. What comes after it
-     * is then being loaded already.
+     * Returns entries as {@link LogStorage#entries} does, but stops at the first one that is not in memory, and starts
+     * loading it. Returns at least one entry, or throws.
      */
     @Override
     public List<Entry> entries(long low, long high, long maxBytes) {
@@ -284,12 +285,12 @@ public final class DurableLog implements LogStorage, AutoCloseable {
     }
 
     /**
-     * The same for others than the raft loop: waits for the disk, and leaves alone what is in memory for followers. Any
-     * thread that is never interrupted.
+     * Returns entries for callers other than the raft loop. Waits for the disk, and doesn't evict entries that are in
+     * memory for followers. May be called on any thread that is never interrupted.
      *
-     * @param high at most the index behind an entry that is committed
-     * @throws CompactedException when the first one is gone
-     * @throws IOException when they can't be read, which may be damage; nobody else hears of it
+     * @param high the exclusive end; at most one past a committed entry
+     * @throws CompactedException if the first entry was compacted
+     * @throws IOException if the entries can't be read, possibly because of damage; the listener is not told
      */
     public List<Entry> read(long low, long high, long maxBytes) throws IOException {
         List<Entry> inMemory = memory.find(low, high, maxBytes).entries();
@@ -300,7 +301,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
         try {
             return loader.read(low, place, high, maxBytes);
         } catch (IOException | RuntimeException e) {
-            memory.find(low, low + 1, 0); // its file may have been deleted meanwhile
+            memory.find(low, low + 1, 0); // throws if the entry was compacted meanwhile
             throw e instanceof IOException io ? io : new IOException(e.getMessage(), e);
         }
     }
@@ -315,7 +316,10 @@ public final class DurableLog implements LogStorage, AutoCloseable {
         }
     }
 
-    /** Storage thread, or any after it has ended. What was not synced may be lost. Closing twice is harmless. */
+    /**
+     * Closes the log; what was not synced may be lost. Call it on the storage thread, or on any thread after that one
+     * has ended. Closing twice is harmless.
+     */
     @Override
     public void close() {
         if (failure == null) {
@@ -362,7 +366,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
         try {
             store.close();
         } catch (IOException e) {
-            // All that was acknowledged is synced.
+            // Harmless: everything that was acknowledged is already synced.
         }
     }
 }

@@ -3,11 +3,11 @@ package io.lightraft.storage;
 /**
  * Sizes of the durable log.
  *
- * @param segmentBytes the size of a segment file; a batch that doesn't fit gets a segment of its own size
- * @param cacheBytes how much of the newest entries stays in memory; and as much again of older ones, which were loaded
- *     for followers that lag
- * @param loadBytes how much one load from disk brings in
- * @param batchBytes a batch that has grown past this is made durable without waiting for {@code sync()}
+ * @param segmentBytes the size of a segment file; a larger batch gets a segment of its own size
+ * @param cacheBytes how many bytes of the newest entries stay in memory. The same amount again is kept of older entries
+ *     that were loaded for lagging followers
+ * @param loadBytes how many bytes one load from disk reads
+ * @param batchBytes a batch that has grown past this size is made durable without waiting for {@code sync()}
  */
 public record DurableLogOptions(long segmentBytes, long cacheBytes, long loadBytes, long batchBytes) {
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The newest entries of the log in memory, without gaps up to the end. Not thread-safe. */
 final class EntryCache {
 
-    /** The memory that an entry takes besides its data: the record, the array's head, the slot. */
+    /** The memory that an entry takes besides its data: the record, the array header and the list slot. */
     private static final long OVERHEAD_BYTES = 64L;
 
     private final List<Entry> entries = new ArrayList<>();
@@ -18,19 +18,19 @@ final class EntryCache {
         return entry.data().length + OVERHEAD_BYTES;
     }
 
-    /** The entry, or null when it is not here. */
+    /** Returns the entry at an index, or null if it is not cached. */
     @Nullable
     Entry get(long index) {
         long at = index - firstOr(Long.MAX_VALUE);
         return at >= 0 && at < entries.size() ? entries.get((int) at) : null;
     }
 
-    /** The index from which on all entries are here: that of the oldest, or {@code next} when there are none. */
+    /** Returns the index of the oldest cached entry, or {@code next} if the cache is empty. */
     long firstOr(long next) {
         return entries.isEmpty() ? next : entries.get(0).index();
     }
 
-    /** {@code entry} follows the newest one, unless there are none. */
+    /** Adds an entry, which must directly follow the newest one unless the cache is empty. */
     void add(Entry entry) {
         entries.add(entry);
         bytes += sizeOf(entry);
@@ -46,8 +46,8 @@ final class EntryCache {
     }
 
     /**
-     * Where there is more than {@code maxBytes}, the oldest go until a quarter of it is free: each time moves all that
-     * stay. None after {@code lastToGo} goes.
+     * If the cache exceeds {@code maxBytes}, evicts the oldest entries until a quarter of that is free. It evicts in
+     * bulk, because each eviction moves all remaining entries. Entries after {@code lastToGo} always stay.
      */
     void evict(long maxBytes, long lastToGo) {
         if (bytes <= maxBytes) {

@@ -33,7 +33,7 @@ final class EntryLoader {
     private final long loadBytes;
     private final Executor maintenance;
 
-    /** The last entry for which memory was short; told once. */
+    /** The index of the last entry that failed to load for lack of memory, so that it is logged only once. */
     private volatile long shortAt;
 
     /** First indexes of the loads that are under way. */
@@ -47,9 +47,9 @@ final class EntryLoader {
     }
 
     /**
-     * Brings them back into memory. Any thread.
+     * Starts loading the entries from {@code index} on back into memory. Thread-safe.
      *
-     * @param listener hears when it is worth asking for the entries from {@code index} on again
+     * @param listener is notified when it is worth asking for those entries again
      */
     void request(long index, LogListener listener) {
         if (requested.add(index)) {
@@ -70,7 +70,7 @@ final class EntryLoader {
                         "the heap is too small at the moment to read entry {} of the log; trying again. A larger -Xmx helps",
                         index);
             }
-            LockSupport.parkNanos(PAUSE_NANOS); // for a moment, as others hold much; who asked asks again
+            LockSupport.parkNanos(PAUSE_NANOS); // others may free memory soon; the caller will ask again
         } catch (IOException | RuntimeException | Error e) {
             // Without these entries a follower or the apply worker could never go on.
             listener.failed(StorageException.Failed.of(
@@ -92,16 +92,16 @@ final class EntryLoader {
     }
 
     /**
-     * Entries that follow each other, from the disk. Any thread that is never interrupted.
+     * Reads consecutive entries from disk. May be called on any thread that is never interrupted.
      *
-     * @param first where the first of them is
-     * @param high exclusive
-     * @param mostBytes about as much as is wanted; at least one entry
+     * @param first the location of the first entry
+     * @param high the exclusive end
+     * @param mostBytes roughly how many bytes to read; at least one entry is read
      */
     List<Entry> read(long from, LogMemory.FrameLocation first, long high, long mostBytes) throws IOException {
         LogMemory.FrameLocation place = first;
         long epoch = place.epoch();
-        // No further than the cache at this moment: the reader may not see what is written from now on.
+        // Stop where the cache begins right now: the reader may not see frames that are written from now on.
         long limit = Math.min(high, place.cachedFrom());
         Collector collector = new Collector(from, mostBytes);
         SegmentReader reader = null;

@@ -8,10 +8,10 @@ import io.lightraft.storage.segment.StorageException;
  */
 public interface LogListener {
 
-    /** Entries that were not in memory are there now: ask again. */
+    /** Called when entries that were not in memory have been loaded, so it is worth asking for them again. */
     default void entriesLoaded() {}
 
-    /** A snapshot was asked for that the log can go on from, and there is none. */
+    /** Called when a snapshot was requested, but there is none that the log continues from. */
     default void snapshotWanted() {}
 
     /** Entries could not be loaded from disk. The node has to stop. */
@@ -20,12 +20,12 @@ public interface LogListener {
     }
 
     /**
-     * There is no room on the disk to go on writing. What was written is safe. Called on the storage thread, which has
-     * nothing else to do meanwhile; blocks for a moment.
+     * Called when the disk is too full to continue writing. What was already written is safe. Runs on the storage
+     * thread, which has nothing else to do meanwhile, and blocks for a moment.
      *
-     * @param what for the operator
-     * @param first whether this is the first time, before {@link #diskSpaceFound}
-     * @return whether to try again; else the log fails for good
+     * @param what a message for the operator
+     * @param first whether this is the first call of this wait, which {@link #diskSpaceFound} ends
+     * @return whether to try again; if not, the log fails permanently
      */
     default boolean awaitDiskSpace(String what, boolean first) {
         return false;

@@ -22,10 +22,10 @@ final class LogMemory {
 
     private final long cacheBytes;
 
-    /** The term of each entry, under the first index of a run of entries that share it. */
+    /** The terms of the entries, keyed by the first index of each run of entries with the same term. */
     private final NavigableMap<Long, Long> terms = new TreeMap<>();
 
-    /** Where each entry's frame is (see {@link Segment#location}), under the first index that the frame holds. */
+    /** The locations of the frames (see {@link Segment#location}), keyed by the first index that each frame holds. */
     private final NavigableMap<Long, Long> frames = new TreeMap<>();
 
     private final EntryCache cache = new EntryCache();
@@ -34,10 +34,13 @@ final class LogMemory {
     private long lastIndex;
     private @Nullable Snapshot snapshot;
 
-    /** Grows whenever entries are replaced. What was loaded from disk across such a change is thrown away. */
+    /** Increases whenever entries are replaced. A load from disk that overlaps such a change is discarded. */
     private long epoch;
 
-    /** The entries that {@code before} has are unknown until they are appended again or compacted away: {@link #isWhole}. */
+    /**
+     * Starts from the state {@code before}. Its entries are unknown until they are appended again or compacted away;
+     * see {@link #isWhole}.
+     */
     LogMemory(DurableLogOptions options, DurableState before) {
         this.cacheBytes = options.cacheBytes();
         this.loaded = new LoadedRanges(options.cacheBytes());
@@ -53,7 +56,11 @@ final class LogMemory {
         return lastIndex == compacted.index() || term(compacted.index() + 1) != 0;
     }
 
-    /** @throws IllegalArgumentException when the entries leave a gap or overwrite what was compacted */
+    /**
+     * Checks that entries can be appended.
+     *
+     * @throws IllegalArgumentException if they leave a gap or overwrite compacted entries
+     */
     synchronized void requireFits(List<Entry> entries) {
         if (entries.isEmpty()) {
             return;
@@ -71,7 +78,7 @@ final class LogMemory {
         }
     }
 
-    /** An entry that fits, see {@link #requireFits}; what was at its place and after it is forgotten. */
+    /** Appends an entry that has passed {@link #requireFits}, replacing any entries at or after its index. */
     synchronized void append(Entry entry) {
         long index = entry.index();
         if (index <= lastIndex) {
@@ -88,13 +95,13 @@ final class LogMemory {
         lastIndex = index;
     }
 
-    /** The entries from {@code first} to {@code last} are on disk in the frame at {@code location}. */
+    /** Records that the entries from {@code first} to {@code last} are on disk, in the frame at {@code location}. */
     synchronized void written(long first, long last, long location) {
         frames.put(first, location);
         cache.evict(cacheBytes, last);
     }
 
-    /** The log holds nothing and goes on after {@code point}. */
+    /** Empties the log, which then continues after {@code point}. */
     synchronized void restart(LogPoint point) {
         terms.clear();
         frames.clear();
@@ -105,7 +112,7 @@ final class LogMemory {
         lastIndex = point.index();
     }
 
-    /** Entries up to {@code point} are gone; a point at or before the present one changes nothing. */
+    /** Discards the entries up to {@code point}. Does nothing if they are already compacted. */
     synchronized void compact(LogPoint point) {
         if (point.index() <= compacted.index()) {
             return;
@@ -129,7 +136,7 @@ final class LogMemory {
         }
     }
 
-    /** The segment before which no entry is, or {@code Long.MAX_VALUE} when no entry is on disk. */
+    /** Returns the number of the oldest segment that still holds an entry, or {@code Long.MAX_VALUE} if none does. */
     synchronized long oldestNeededSegment() {
         return frames.isEmpty()
                 ? Long.MAX_VALUE
@@ -161,13 +168,16 @@ final class LogMemory {
     }
 
     /**
-     * What was found.
+     * The entries that {@link #find} found in memory.
      *
-     * @param missing the first index that was asked for and is not in memory; 0 when nothing is missing
+     * @param missing the first requested index that is not in memory; 0 if nothing is missing
      */
     record Lookup(List<Entry> entries, long missing) {}
 
-    /** See {@link io.lightraft.raft.log.LogStorage#entries}; but says what is missing instead of throwing. */
+    /**
+     * Like {@link io.lightraft.raft.log.LogStorage#entries}, but reports an entry that is not in memory instead of
+     * throwing.
+     */
     synchronized Lookup find(long low, long high, long maxBytes) {
         if (low <= compacted.index()) {
             throw compactedAway(low);
@@ -202,7 +212,7 @@ final class LogMemory {
      */
     record FrameLocation(long location, long end, long cachedFrom, long epoch) {}
 
-    /** Null when the entry need not be loaded any more: it is in the cache, or gone. */
+    /** Returns where to load an entry from, or null if it is in the cache or compacted. */
     synchronized @Nullable FrameLocation place(long index) {
         long cached = cache.firstOr(lastIndex + 1);
         if (index <= compacted.index() || index >= cached) {

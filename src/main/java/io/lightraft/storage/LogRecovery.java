@@ -91,7 +91,7 @@ final class LogRecovery {
                 previous = number;
             }
         }
-        // The node relies on these files from now on, so a crash must not take their names back.
+        // The node relies on these files from now on, so their directory entries must survive a crash.
         files.syncDirectory();
     }
 
@@ -112,7 +112,7 @@ final class LogRecovery {
             if (header.number() != number) {
                 throw StorageException.Damaged.at(path, 0, "this is segment " + header.number() + " by its header");
             }
-            // A crash can't shorten it: the length was durable before the file had its name.
+            // A crash can't shorten the file: its length was durable before it got its name.
             if (file.size() != header.fileBytes()) {
                 throw StorageException.Damaged.at(
                         path, file.size(), "the file ends there, but was made " + header.fileBytes() + " bytes long");
@@ -139,7 +139,7 @@ final class LogRecovery {
         }
     }
 
-    /** Answers where the log ends. */
+    /** Replays the last segment, cuts off a torn batch, and returns the offset at which the log ends. */
     private long replayTail(Segment tail, Replay replay) throws IOException {
         SegmentReader reader = new SegmentReader(tail, WINDOW_BYTES);
         long offset = SegmentHeader.BYTES;
@@ -171,8 +171,9 @@ final class LogRecovery {
     }
 
     /**
-     * The last batch may be in the page cache only: killed before its fsync, or the fsync failed and the kernel took
-     * the pages for clean. Writing the same bytes again makes the coming fsync mean it.
+     * Rewrites and syncs the last batch. It may be in the page cache only: the process was killed before its fsync, or
+     * the fsync failed and the kernel marked the pages clean. Writing the bytes again makes this fsync really flush
+     * them.
      */
     private static void makeDurable(Segment tail, long from, long to) throws IOException {
         ByteBuffer frame = ByteBuffer.allocate(Math.toIntExact(to - from));
@@ -181,7 +182,10 @@ final class LogRecovery {
         tail.file().sync();
     }
 
-    /** Null when there is no whole frame of the next batch. */
+    /**
+     * Replays the frame at {@code offset} and returns its header, or null if no intact frame of the next batch is
+     * there.
+     */
     private @Nullable FrameHeader replayFrame(Segment segment, SegmentReader reader, long offset, Replay replay)
             throws IOException {
         FrameHeader header = reader.header(offset);

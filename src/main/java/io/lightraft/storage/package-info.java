@@ -8,8 +8,9 @@
  *   a frame is a batch, made durable by one fsync: its number, checksums, and hard state, entries or a compaction
  * </pre>
  *
- * <p>Begin with {@link io.lightraft.storage.DurableLog}, which writes. {@code LogMemory} answers what the core asks,
- * {@code EntryLoader} reads back what fell out of it, {@code LogRecovery} decides at the start what damage means.
+ * <p>Begin with {@link io.lightraft.storage.DurableLog}, which writes. {@code LogMemory} answers the core's queries,
+ * {@code EntryLoader} reloads entries that are no longer in memory, and {@code LogRecovery} decides at startup what
+ * damage means.
  *
  * <ul>
  * <li><b>A commit index alone is not fsynced.</b> It is written with the next batch; losing it costs a round

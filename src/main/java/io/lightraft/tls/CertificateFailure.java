@@ -7,16 +7,16 @@ import java.security.cert.CertificateNotYetValidException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Explains in words for people why a server's certificate was refused. Java only names the step of the check that failed.
+ * Explains in plain words why a server's certificate was refused. Java only names the step of the check that failed.
  */
 public final class CertificateFailure {
 
     private CertificateFailure() {}
 
     /**
-     * Begins with "its certificate" where that is the reason, and has no full stop.
+     * Returns why a handshake failed, without a final period. Starts with "its certificate" if that is the reason.
      *
-     * @param authority what to do when the certificate's authority is not known
+     * @param authority the advice to give if the certificate's authority is unknown
      */
     public static String reason(SSLHandshakeException failure, String authority) {
         String reason = String.valueOf(failure.getMessage());

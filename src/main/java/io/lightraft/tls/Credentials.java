@@ -6,23 +6,26 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * The certificate that one side of a TLS connection shows, and its check of the other side's. Asked at each handshake.
- * Thread-safe.
+ * The certificate that one side of a TLS connection presents, and its check of the other side's. Consulted at each
+ * handshake. Thread-safe.
  */
 interface Credentials {
 
-    /** Belongs to the first certificate of {@link #chain}. */
+    /** Returns the private key of the first certificate in {@link #chain}. */
     PrivateKey privateKey();
 
     X509Certificate[] chain();
 
     /**
+     * Checks the other side's certificate chain.
+     *
      * @param authType as in {@link javax.net.ssl.X509TrustManager}
-     * @throws CertificateException when the other side is not trusted
+     * @param server whether the other side is the server
+     * @throws CertificateException if the other side is not trusted
      */
     void check(X509Certificate[] others, String authType, boolean server) throws CertificateException;
 
-    /** How long others take the own certificates, and that of the authority behind them; empty where no dates count. */
+    /** Returns when this side's certificate and its authority's certificate expire; empty if dates are not checked. */
     List<Validity> validities();
 
     /** Whether a certificate must also have the host's name in it. */

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.pem.PemContent;
 
 /**
- * Credentials from PEM files, with certificates of an authority. The files are read again when they change, as programs
- * renew certificates before they expire.
+ * Credentials from PEM files, with certificates issued by an authority. The files are reread when they change, because
+ * tools renew certificates before they expire.
  */
 final class PemFiles implements Credentials {
 
@@ -47,7 +47,7 @@ final class PemFiles implements Credentials {
     private final TlsFiles files;
     private volatile Content content;
 
-    /** The same one is told once, though each handshake meets it. */
+    /** The last failure to reread the files. Every handshake hits it, but it is logged only once. */
     private volatile String lastFailure = "";
 
     PemFiles(TlsFiles files) throws IOException, GeneralSecurityException {
@@ -87,7 +87,8 @@ final class PemFiles implements Credentials {
         List<Validity> validities = new ArrayList<>();
         validities.add(validity(files.certificate(), Stream.of(now.chain()), BinaryOperator.minBy(BY_END)));
         if (files.ca() != null && !files.ca().equals(files.certificate())) {
-            // While an authority is replaced the file has both, and who trusts the newer one is content.
+            // While an authority is being replaced the file has both certificates, and trusting the newer one is
+            // enough.
             X509Certificate last = now.chain()[now.chain().length - 1];
             List<X509Certificate> issuers = now.authorities().stream()
                     .filter(ca -> ca.getSubjectX500Principal().equals(last.getIssuerX500Principal()))
@@ -115,8 +116,8 @@ final class PemFiles implements Credentials {
     }
 
     /**
-     * The content of the files. If new files can't be used, perhaps as only one of them is there yet, the old content
-     * stays.
+     * Returns the content of the files, rereading them if they have changed. Keeps the old content if the new files
+     * can't be used, for example because only one of them has been replaced so far.
      */
     private Content current() {
         try {
@@ -172,7 +173,7 @@ final class PemFiles implements Credentials {
         }
     }
 
-    /** Warns of a certificate that is not valid yet. For its end there is {@link #validities}. */
+    /** Warns about a certificate that is not valid yet. Expiry is reported through {@link #validities}. */
     private void warnIfTooEarly(X509Certificate[] chain) {
         Instant beginning = Stream.of(chain)
                 .map(certificate -> certificate.getNotBefore().toInstant())
@@ -198,7 +199,7 @@ final class PemFiles implements Credentials {
         }
         Signature signature = Signature.getInstance(algorithm);
         signature.initSign(key);
-        signature.update((byte) 1); // Java 17 finds Ed25519 signatures of nothing wrong
+        signature.update((byte) 1); // Java 17 rejects Ed25519 signatures of empty input
         byte[] signed = signature.sign();
         signature.initVerify(of);
         signature.update((byte) 1);
@@ -209,7 +210,11 @@ final class PemFiles implements Credentials {
         return content(ca, "certificate in PEM", PemContent::getCertificates);
     }
 
-    /** @param authorities null for those that Java trusts */
+    /**
+     * Returns a trust manager for some authorities.
+     *
+     * @param authorities null for Java's default authorities
+     */
     static X509TrustManager trust(@Nullable List<X509Certificate> authorities)
             throws IOException, GeneralSecurityException {
         KeyStore trusted = null;

@@ -16,21 +16,23 @@ public final class RefusedCertificates {
     private static final Logger log = LoggerFactory.getLogger(RefusedCertificates.class);
 
     /**
-     * What clients say of certificates: RFC 8446, section 6.2. Those with OpenSSL say it before they encrypt, which Java
-     * takes for an encrypted message of two bytes.
+     * Matches the alerts that clients send about certificates: RFC 8446, section 6.2. OpenSSL clients send them
+     * unencrypted, which Java mistakes for an encrypted message of two bytes.
      */
     private static final Pattern ALERT =
             Pattern.compile("fatal alert: \\w*(certificate|unknown_ca)|cipher fragment \\(2\\)");
 
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    /** A client may try again and again. */
+    /** When the last warning was logged. Warnings are rate-limited, because a client may keep retrying. */
     private final AtomicLong lastLogged = new AtomicLong(System.nanoTime() - QUIET_NANOS);
 
     /**
-     * @param client its address
-     * @param failure that ended the handshake, for whatever reason; no {@link SSLException} when the client has left without
-     *     a word, but with the certificate
+     * Logs a warning if a handshake seems to have failed because of this node's certificate.
+     *
+     * @param client the client's address
+     * @param failure whatever ended the handshake; not an {@link SSLException} if the client received the certificate
+     *     and then disconnected without an alert
      */
     public void handshakeFailed(String client, IOException failure) {
         boolean said = failure instanceof SSLException;

@@ -18,13 +18,15 @@ import javax.crypto.spec.SecretKeySpec;
 import okhttp3.tls.HeldCertificate;
 
 /**
- * Credentials from a secret that all nodes share, without an authority for certificates. Each node makes a new key pair
- * when it starts, and a certificate whose name is the HMAC of the public key. Only who knows the secret can make one, and
- * TLS proves that its sender has the private key, so a copied certificate is of no use.
+ * Credentials from a secret that all nodes share, without a certificate authority. At startup each node generates a key
+ * pair, and a certificate whose name is the HMAC of the public key. Making one requires the secret. TLS proves that the
+ * sender has the private key, so a copied certificate is useless.
  */
 final class SharedSecret implements Credentials {
 
-    /** Somebody who calls a node sees its certificate, and could try out short ones. */
+    /**
+     * The minimum length of the secret. Anyone who connects sees the certificate, and could brute-force a short secret.
+     */
     static final int MIN_LENGTH = 32;
 
     private static final String HMAC = "HmacSHA256";
@@ -66,7 +68,10 @@ final class SharedSecret implements Credentials {
         return new X509Certificate[] {own.certificate()};
     }
 
-    /** The dates don't count: the clocks of two nodes may differ, and nobody else could have made it. */
+    /**
+     * Checks that the certificate was made with the same secret. Dates are ignored: the clocks of two nodes may differ,
+     * and nobody else could have made it.
+     */
     @Override
     public void check(X509Certificate[] others, String authType, boolean server) throws CertificateException {
         String shown = others[0].getSubjectX500Principal().getName();

@@ -29,20 +29,28 @@ public final class Tls {
         context.init(new TlsManagers[] {managers}, new TlsManagers[] {managers}, null);
     }
 
-    /** @throws GeneralSecurityException when the files don't hold what they should */
+    /**
+     * Sets up TLS from PEM files.
+     *
+     * @throws GeneralSecurityException if the files don't hold what they should
+     */
     public static Tls of(TlsFiles files) throws IOException, GeneralSecurityException {
         return new Tls(new PemFiles(files));
     }
 
-    /** @throws GeneralSecurityException when it is too short */
+    /**
+     * Sets up TLS from a secret that all nodes share.
+     *
+     * @throws GeneralSecurityException if the secret is too short
+     */
     public static Tls of(String secret) throws GeneralSecurityException {
         return new Tls(new SharedSecret(secret));
     }
 
     /**
-     * For clients that show no certificate.
+     * Returns a context for clients that present no certificate.
      *
-     * @param ca a PEM file: servers are trusted whose certificates were issued with one of those in it
+     * @param ca a PEM file with the authorities to trust for server certificates
      */
     public static SSLContext trusting(String ca) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
@@ -64,12 +72,16 @@ public final class Tls {
         return credentials.checksNames();
     }
 
-    /** How long others take this node's certificate, and that of its authority; empty where nobody looks at the dates. */
+    /** Returns when this node's certificate and its authority's certificate expire; empty if dates are not checked. */
     public List<Validity> validities() {
         return credentials.validities();
     }
 
-    /** @param mutual whether clients have to show a certificate that is trusted here */
+    /**
+     * Enables TLS on a Tomcat connector.
+     *
+     * @param mutual whether clients must present a trusted certificate
+     */
     public void install(Connector connector, boolean mutual) {
         connector.setScheme("https");
         connector.setSecure(true);

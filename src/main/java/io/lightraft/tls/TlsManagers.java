@@ -12,8 +12,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts {@link Credentials} to the key and trust managers of Java's TLS. It checks the host's name itself, where that
- * counts.
+ * Adapts {@link Credentials} to the key and trust managers of Java's TLS. Java itself checks the host name, where that
+ * is required.
  */
 final class TlsManagers extends X509ExtendedKeyManager implements X509TrustManager {
 
@@ -72,7 +72,7 @@ final class TlsManagers extends X509ExtendedKeyManager implements X509TrustManag
         credentials.check(chain, authType, true);
     }
 
-    /** Names none, so that a client shows the certificate that it has. */
+    /** Returns no issuers, so that a client presents whatever certificate it has. */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return new X509Certificate[0];

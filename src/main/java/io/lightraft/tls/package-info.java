@@ -1,7 +1,7 @@
 /**
- * Encrypted connections, and who may make them. {@link io.lightraft.tls.Tls} is what the ports and the clients of a node
- * get; it takes its {@link io.lightraft.tls.Credentials} from {@link io.lightraft.tls.PemFiles files} of the operator, or
- * makes them from a {@link io.lightraft.tls.SharedSecret secret} that all nodes share.
+ * Encrypted connections, and who may make them. A node's ports and clients use {@link io.lightraft.tls.Tls}. It reads
+ * its {@link io.lightraft.tls.Credentials} from the operator's {@link io.lightraft.tls.PemFiles files}, or derives them
+ * from a {@link io.lightraft.tls.SharedSecret secret} that all nodes share.
  */
 @NullMarked
 package io.lightraft.tls;

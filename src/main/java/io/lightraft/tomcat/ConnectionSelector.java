@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Waits for data on a single connection, which otherwise Tomcat's selector does for all of them. Thread-safe. */
+/** Waits for data on a single connection, instead of Tomcat's selector that is shared by all of them. Thread-safe. */
 final class ConnectionSelector {
 
     private static final Logger log = LoggerFactory.getLogger(ConnectionSelector.class);
 
-    /** Kept only while data keeps coming, as it takes two file descriptors. */
+    /** The selector. It takes two file descriptors, so it is kept only while data keeps coming. */
     private @Nullable Selector selector;
 
-    /** @return false when nothing came within the time, the connection was closed, or nobody can wait for it here */
+    /** Waits for data. Returns false on a timeout, if the connection was closed, or if no selector could be opened. */
     boolean await(SocketChannel channel, int millis) {
         try {
             if (selector(channel).select(key -> {}, millis) > 0) {
@@ -26,7 +26,7 @@ final class ConnectionSelector {
         } catch (ClosedSelectorException e) {
             return false;
         } catch (IOException e) {
-            log.debug("a thread leaves its connection", e); // no more file descriptors, as a rule
+            log.debug("a thread leaves its connection", e); // usually out of file descriptors
         }
         close();
         return false;
@@ -40,7 +40,9 @@ final class ConnectionSelector {
         return selector;
     }
 
-    /** To be called when the connection is closed, too: the system keeps it for as long as a selector has it. */
+    /**
+     * Closes the selector. Also call this when the connection closes: its socket stays open while a selector has it.
+     */
     synchronized void close() {
         if (selector != null) {
             try {

@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Reads on for a moment before a connection is closed, so that the client gets its answer. Most clients read no answer
- * before they have sent everything, and unread data makes the system reset the connection, which destroys the answer.
+ * Keeps reading for a moment before a connection is closed, so that the client gets its response. Most clients don't
+ * read the response until they have sent everything. Unread data makes the system reset the connection, which destroys
+ * the response.
  */
 final class LingeringClose {
 
@@ -22,10 +23,10 @@ final class LingeringClose {
     private LingeringClose() {}
 
     /**
-     * Returns when the client has closed its side as well, or won't be waited for any more.
+     * Discards incoming data until the client closes its side too, or it is time to stop waiting.
      *
-     * @param channel all that is to be said on it is sent
-     * @param mayWait asked again and again
+     * @param channel a connection on which the whole response has been sent
+     * @param mayWait whether the thread may keep waiting; checked repeatedly
      */
     static void read(SocketChannel channel, ConnectionSelector selector, BooleanSupplier mayWait) throws IOException {
         if (!channel.isConnected() || !mayWait.getAsBoolean()) {

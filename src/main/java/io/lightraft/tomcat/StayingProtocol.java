@@ -27,12 +27,15 @@ public final class StayingProtocol extends Http11NioProtocol {
     private static final int DEFAULT_STAY_MILLIS = 20;
     private static final int IDLE_SECONDS = 60;
 
-    /** Requests run SQL, and SQLite needs more than a thread of Java's has by default. Reserved, not used. */
+    /**
+     * The stack size of worker threads. Requests run SQL, and SQLite needs more than Java's default. The space is only
+     * reserved.
+     */
     private static final long STACK_BYTES = 16_000L << 10;
 
     private final Endpoint endpoint;
 
-    /** Called by Tomcat, which is given the name of the class. */
+    /** Creates the protocol. Tomcat calls this when it is given the name of the class. */
     public StayingProtocol() {
         this(new Endpoint());
     }
@@ -42,20 +45,22 @@ public final class StayingProtocol extends Http11NioProtocol {
         this.endpoint = endpoint;
     }
 
-    /** How long a thread stays. */
+    /** Sets how long a thread waits on its connection for the next request. */
     public void setStayMillis(int millis) {
         endpoint.stayMillis = millis;
     }
 
     /**
-     * @param listener hears of the client's address, and of what went wrong; this is no {@link SSLException} when the client
-     *     has left without a word, but with the certificate
+     * Sets the listener for failed TLS handshakes.
+     *
+     * @param listener receives the client's address and the failure, which is not an {@link SSLException} if the client
+     *     received the certificate and then disconnected without an alert
      */
     public void setFailedHandshakes(BiConsumer<String, IOException> listener) {
         endpoint.failedHandshakes = listener;
     }
 
-    /** Whether a connection ends only when its client had the time to read the answer. */
+    /** Sets whether to delay closing a connection until its client has had time to read the response. */
     void setLingering(boolean lingering) {
         endpoint.lingering = lingering;
     }
@@ -80,7 +85,7 @@ public final class StayingProtocol extends Http11NioProtocol {
                     });
             queue.setParent(workers);
             setExecutor(workers);
-            internalExecutor = true; // the line before takes it for a foreign one
+            internalExecutor = true; // setExecutor() marks the executor as external
         }
 
         @Override
@@ -94,8 +99,8 @@ public final class StayingProtocol extends Http11NioProtocol {
                 selector.close();
                 return false;
             }
-            // A request that comes when no more are taken is not read: the connection ends, and its client asks
-            // elsewhere.
+            // Don't read a request that arrives while the port is paused. The connection closes, and the client tries
+            // another node.
             return selector.await(channel, stayMillis) && !isPaused();
         }
 
@@ -105,7 +110,10 @@ public final class StayingProtocol extends Http11NioProtocol {
             }
         }
 
-        /** A quarter of the threads is left to connections that have none. Others than workers only have a look. */
+        /**
+         * Whether this thread may wait on its connection. Only workers may, and a quarter of them stay free for other
+         * connections.
+         */
         private boolean mayStay() {
             return Thread.currentThread() instanceof TaskThread
                     && !isPaused()
@@ -164,9 +172,12 @@ public final class StayingProtocol extends Http11NioProtocol {
             }
         }
 
-        /** So does Java's client when it refuses it. Who only tries the port has none yet. */
+        /**
+         * Whether the client disconnected after receiving the certificate, as Java's client does when it refuses it. A
+         * client that only probes the port doesn't get that far.
+         */
         private boolean hasLeftWithTheCertificate(IOException failure) {
-            SSLEngine engine = getSslEngine(); // null until the client has said hello
+            SSLEngine engine = getSslEngine(); // null until the ClientHello has arrived
             return !(failure instanceof ClosedChannelException)
                     && engine != null
                     && engine.getHandshakeSession() != null;
@@ -181,7 +192,7 @@ public final class StayingProtocol extends Http11NioProtocol {
         @Override
         public void close(boolean force) throws IOException {
             try {
-                close(); // ends the encryption alone
+                close(); // closes only the TLS layer
                 endpoint.linger(sc, selector);
             } finally {
                 super.close(force);

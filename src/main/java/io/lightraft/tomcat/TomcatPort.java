@@ -40,31 +40,31 @@ public final class TomcatPort implements AutoCloseable {
     private final StandardContext context;
 
     /**
-     * Does not listen yet.
+     * Configures the port, but does not listen yet.
      *
-     * @param port 0 for any free one
-     * @param heapBytesPerConnection twice what one takes whose client has begun a handshake or a head and doesn't go on:
-     *     all must fit into the heap
-     * @param settings what the port has of its own
+     * @param port 0 for any free port
+     * @param heapBytesPerConnection twice the memory of a connection whose client stalls in the handshake or the
+     *     request headers. Connections are limited so that all of them fit in the heap
+     * @param settings applies the settings that are specific to this port
      */
     public TomcatPort(String host, int port, int heapBytesPerConnection, Consumer<StayingProtocol> settings)
             throws IOException {
-        Registry.disableRegistry(); // without MBeans it starts in half of the time
-        // Nothing is put there, but Tomcat wants a place.
+        Registry.disableRegistry(); // without MBeans Tomcat starts in half the time
+        // Nothing is written there, but Tomcat requires a directory.
         String directory = System.getProperty("java.io.tmpdir");
         tomcat.setBaseDir(directory);
-        // Under this name it logs, and is told from others in the process.
+        // Tomcat logs under this name, which distinguishes it from other instances in the process.
         String name = "lightraft-" + NUMBER.incrementAndGet();
         tomcat.getService().setName(name);
         tomcat.getEngine().setName(name);
-        ((StandardServer) tomcat.getServer()).setUtilityThreadsAsDaemon(true); // or a batch application never ended
+        ((StandardServer) tomcat.getServer()).setUtilityThreadsAsDaemon(true); // or a batch job would never exit
         protocol.setAddress(InetAddress.getByName(host));
         protocol.setMaxConnections(
                 (int) Math.min(MAX_CONNECTIONS, Runtime.getRuntime().maxMemory() / heapBytesPerConnection));
         // A client may keep its connection for as long as it likes; the default hangs up after 100 requests.
         protocol.setMaxKeepAliveRequests(-1);
         protocol.setKeepAliveTimeout(KEEP_ALIVE_MILLIS);
-        // Else a client is told to go on before anybody has looked at its request.
+        // Otherwise a client gets "100 Continue" before anything has checked its request.
         protocol.setContinueResponseTiming("onRead");
         settings.accept(protocol);
         connector.setPort(port);
@@ -75,7 +75,7 @@ public final class TomcatPort implements AutoCloseable {
         context.setWorkDir(directory);
         context.setParentClassLoader(TomcatPort.class.getClassLoader());
         context.setDelegate(true);
-        // What it would look for are leaks of applications that are replaced while it runs.
+        // These checks look for leaks of applications that are redeployed, which never happens here.
         context.setClearReferencesRmiTargets(false);
         context.setClearReferencesThreadLocals(false);
         StandardManager sessions = new StandardManager();
@@ -84,7 +84,10 @@ public final class TomcatPort implements AutoCloseable {
         context.setManager(sessions);
     }
 
-    /** Nobody gets a session; Tomcat's own generator would collect randomness for them when it starts. */
+    /**
+     * A session id generator that skips initialization. No sessions are created, and Tomcat's own generator would
+     * gather entropy at startup.
+     */
     private static final class NoSessions extends StandardSessionIdGenerator {
 
         @Override
@@ -107,7 +110,11 @@ public final class TomcatPort implements AutoCloseable {
         return protocol;
     }
 
-    /** @param path that leads to the servlet, as in its mapping */
+    /**
+     * Adds a servlet.
+     *
+     * @param path the servlet's mapping
+     */
     public void add(String path, Servlet servlet) {
         context.addServletContainerInitializer(
                 (types, starting) -> {
@@ -134,7 +141,7 @@ public final class TomcatPort implements AutoCloseable {
         return connector.getLocalPort();
     }
 
-    /** Takes no more requests, and waits for those that are under way. */
+    /** Stops accepting requests, and waits for those in progress. */
     public void drain(Duration timeout) throws InterruptedException {
         connector.pause();
         protocol.closeServerSocketGraceful();
@@ -154,7 +161,7 @@ public final class TomcatPort implements AutoCloseable {
     @Override
     public void close() {
         try {
-            // First, so that no request waits for an answer that nobody gives any more.
+            // Remove the connector first, so that no request waits for a response that will never come.
             tomcat.getService().removeConnector(connector);
             tomcat.stop();
             tomcat.destroy();

@@ -12,8 +12,8 @@ import org.apache.coyote.ActionCode;
 import org.apache.tomcat.util.net.ApplicationBufferHandler;
 
 /**
- * Reads the rest of a request's body once the request is answered, so that the connection can be used again. If that takes
- * long the connection is closed, see {@link LingeringClose}; Tomcat itself would wait for as long as the client likes.
+ * Reads the rest of a request's body after the response, so that the connection can be reused. If that takes too long
+ * the connection is closed, see {@link LingeringClose}. Tomcat itself would wait as long as the client likes.
  */
 public final class UnreadBody extends ValveBase {
 
@@ -32,7 +32,7 @@ public final class UnreadBody extends ValveBase {
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
         getNext().invoke(request, response);
-        // Who waits for a word before it sends its body gets none any more.
+        // A client that is waiting for "100 Continue" before it sends its body won't get that now.
         if (!request.isAsync() && !request.getCoyoteRequest().hasExpectation() && !isRead(request)) {
             response.finishResponse();
             if (!read(request)) {
@@ -47,7 +47,7 @@ public final class UnreadBody extends ValveBase {
         return read.get();
     }
 
-    /** @return false when it didn't come to its end in time */
+    /** Reads and discards the rest of the body. Returns false if it didn't end in time. */
     private boolean read(Request request) {
         long start = System.nanoTime();
         Waste waste = new Waste();
@@ -63,7 +63,7 @@ public final class UnreadBody extends ValveBase {
         return false;
     }
 
-    /** Where Tomcat's filters put what they have read. */
+    /** Receives the data that Tomcat's input filters read, which is then discarded. */
     private static final class Waste implements ApplicationBufferHandler {
 
         private ByteBuffer read = EMPTY_BUFFER;

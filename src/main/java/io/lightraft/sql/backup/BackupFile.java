@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 
-/** Writes a backup under a name that may have an older one, which is there until the new one is whole. */
+/** Writes a backup to a file. An older backup with the same name stays in place until the new one is complete. */
 public final class BackupFile {
 
     private static final int WHOLE_FILE = -1;
@@ -32,14 +32,14 @@ public final class BackupFile {
             }
             return;
         }
-        // Of its own name, as another backup to the same file may be under way.
+        // A unique name, because another backup to the same file may be running.
         Path unfinished = Path.of(file + "." + UUID.randomUUID() + ".part");
-        unfinished.toFile().deleteOnExit(); // a signal runs no finally
+        unfinished.toFile().deleteOnExit(); // finally doesn't run on a signal
         try {
             Files.copy(body, unfinished);
             boolean replaces = DatabaseSnapshot.isDatabase(file)
                     && DatabaseSnapshot.isDatabase(unfinished)
-                    && !file.toString().contains("?"); // where the driver's options begin
+                    && !file.toString().contains("?"); // the driver reads options after a "?"
             if (!replaces || !copyThroughSqlite(unfinished, file)) {
                 move(unfinished, file);
             }
@@ -49,23 +49,24 @@ public final class BackupFile {
     }
 
     /**
-     * Programs that have the old one open go on with the new content, and what an old write-ahead log has is gone.
+     * Copies the backup into the existing database through SQLite. Programs that have that database open then see the
+     * new content, and what was in its old write-ahead log is gone.
      *
-     * @return false when SQLite can't write to the old one, which then nobody else does
+     * @return false if SQLite can't write to the existing database, in which case nobody else is writing to it either
      */
     private static boolean copyThroughSqlite(Path copy, Path file) throws IOException {
         NativeLibrary.load(Path.of(System.getProperty("java.io.tmpdir")));
         try (SQLiteConnection connection = SqliteConnections.open(file.toString(), new SQLiteConfig())) {
             connection.setBusyTimeout(DatabaseSnapshot.TIMEOUT_MILLIS);
             int code = restore(connection, copy);
-            if (code == SqlErrors.READONLY) { // as with a write-ahead log and pages of another size
+            if (code == SqlErrors.READONLY) { // e.g. WAL mode with a different page size
                 SqliteConnections.execute(connection, "PRAGMA journal_mode = DELETE");
                 code = restore(connection, copy);
             }
             if (code == 0) {
                 connection.setBusyTimeout(0);
                 SqliteConnections.execute(
-                        connection, "PRAGMA wal_checkpoint(TRUNCATE)"); // who copies it takes the file alone
+                        connection, "PRAGMA wal_checkpoint(TRUNCATE)"); // people copy only the main file
                 return true;
             }
             return check(code, file);
@@ -96,7 +97,7 @@ public final class BackupFile {
             channel.force(true);
         }
         for (String suffix : List.of("-journal", "-wal", "-shm")) {
-            Files.deleteIfExists(Path.of(file + suffix)); // SQLite would take them for the new one's
+            Files.deleteIfExists(Path.of(file + suffix)); // SQLite would apply them to the new file
         }
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }

@@ -21,7 +21,11 @@ public final class Backups {
     private final SqliteStateMachine machine;
     private final Path directory;
 
-    /** @param directory where the copies are kept while they are read; a start of the node empties it */
+    /**
+     * Creates the backup service of a node.
+     *
+     * @param directory where copies are kept while they are read; emptied when the node starts
+     */
     public Backups(SqlEngine engine, SqliteStateMachine machine, Path directory) {
         this.engine = engine;
         this.machine = machine;
@@ -29,12 +33,12 @@ public final class Backups {
     }
 
     /**
-     * Copies the database as of one entry of the log.
+     * Copies the database as of one log entry. Throws the same exceptions as a read.
      *
-     * @param options how fresh it has to be, as for any read; throws what a read does
-     * @param small whether to leave out the room that deleted rows have left, which takes longer
-     * @return to be closed when it has been read
-     * @throws IOException when there is no room for the copy, say
+     * @param options how fresh the copy has to be, as for any read
+     * @param small whether to leave out the free space left by deleted rows, which takes longer
+     * @return the copy, which the caller closes after reading it
+     * @throws IOException if, for example, there is no disk space for the copy
      */
     public Backup take(ReadOptions options, boolean small) throws IOException {
         try (SqlSession session = new SqlSession(engine, options)) {
@@ -54,7 +58,7 @@ public final class Backups {
         }
     }
 
-    /** A copy that nobody else changes or reads. */
+    /** A private copy of the database: nobody else changes or reads it. */
     public static final class Backup implements AutoCloseable {
 
         private final Path file;
@@ -70,20 +74,20 @@ public final class Backups {
             return Files.size(file);
         }
 
-        /** The SQLite file, to be closed before this. */
+        /** Opens the SQLite file for reading. Close the stream before closing this backup. */
         public InputStream read() throws IOException {
             return Files.newInputStream(file);
         }
 
-        /** The SQLite file. */
+        /** Writes the SQLite file to a stream. */
         public void writeTo(OutputStream out) throws IOException {
             Files.copy(file, out);
         }
 
         /**
-         * The same as SQL, in the form of sqlite3's {@code .dump}.
+         * Writes the database as SQL, in the format of sqlite3's {@code .dump}.
          *
-         * @param tables the only ones to be written, with their indexes and triggers; empty for all that there is
+         * @param tables the tables to write, with their indexes and triggers; empty for the whole database
          */
         public void writeSqlTo(OutputStream out, List<String> tables) throws IOException {
             SqlDump.write(file, tables, out);

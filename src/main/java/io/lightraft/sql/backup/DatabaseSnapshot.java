@@ -20,8 +20,9 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteOpenMode;
 
 /**
- * A copy of a SQLite database that somebody may be using: as sqlite3's {@code .backup} makes it. The file alone may lack its
- * latest rows, which are in a write-ahead log then, or hold half a transaction, which a journal takes back.
+ * A consistent copy of a SQLite database that may be in use, like the one sqlite3's {@code .backup} makes. Copying just
+ * the file is not enough: its latest rows may be in a write-ahead log, or it may hold half a transaction that a journal
+ * would roll back.
  */
 public final class DatabaseSnapshot implements AutoCloseable {
 
@@ -30,7 +31,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
     private static final int WHOLE_FILE = -1;
     private static final int TRIES = 3;
 
-    /** Programs may write for as long, before they are in the way. */
+    /** How long to wait for another program to release its write lock. */
     static final int TIMEOUT_MILLIS = 60_000;
 
     private final Path directory;
@@ -39,13 +40,13 @@ public final class DatabaseSnapshot implements AutoCloseable {
     private DatabaseSnapshot(Path directory) {
         this.directory = directory;
         copy = directory.resolve("copy.db");
-        directory.toFile().deleteOnExit(); // when it is interrupted, say
+        directory.toFile().deleteOnExit(); // in case the process is interrupted
         for (String suffix : List.of("", "-journal", "-wal", "-shm")) {
             Path.of(copy + suffix).toFile().deleteOnExit();
         }
     }
 
-    /** Whether it is a file, not a pipe, that begins as SQLite's do. */
+    /** Whether the path is a regular file (not a pipe) that starts with SQLite's header. */
     public static boolean isDatabase(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             return false;
@@ -55,9 +56,13 @@ public final class DatabaseSnapshot implements AutoCloseable {
         }
     }
 
-    /** @throws IOException with what is in the way, in words for the user */
+    /**
+     * Copies a database into a temporary directory.
+     *
+     * @throws IOException if that fails, with a message for the user
+     */
     public static DatabaseSnapshot take(Path database) throws IOException {
-        Path file = database.toRealPath(); // beside which its journals are
+        Path file = database.toRealPath(); // the journals are next to the real file
         NativeLibrary.load(Path.of(System.getProperty("java.io.tmpdir")));
         DatabaseSnapshot snapshot = new DatabaseSnapshot(Files.createTempDirectory(place(file), "lightraft-load-"));
         try {
@@ -69,11 +74,11 @@ public final class DatabaseSnapshot implements AutoCloseable {
         }
     }
 
-    /** Where there is room: a directory for temporary files may be in memory. */
+    /** Picks a directory with enough space for the copy. The temporary directory may be in memory, and too small. */
     private static Path place(Path file) throws IOException {
         long bytes = Files.size(file);
         for (String suffix : JOURNALS) {
-            bytes += Path.of(file + suffix).toFile().length(); // 0 for one that is gone by now
+            bytes += Path.of(file + suffix).toFile().length(); // 0 if the journal is gone by now
         }
         Path usual = Path.of(System.getProperty("java.io.tmpdir"));
         for (Path place : List.of(usual, file.getParent())) {
@@ -89,7 +94,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
                 + ". Make room there, or name another directory: java -Djava.io.tmpdir=DIRECTORY -jar …");
     }
 
-    /** In one step: in several, each write of others would make it begin anew. */
+    /** Copies all pages in one step. A backup in several steps would restart whenever another program writes. */
     private void copyThroughSqlite(Path file) throws IOException {
         SQLiteConfig config = new SQLiteConfig();
         config.resetOpenMode(SQLiteOpenMode.CREATE);
@@ -114,8 +119,9 @@ public final class DatabaseSnapshot implements AutoCloseable {
     }
 
     /**
-     * Where SQLite can't write beside the database, on read-only media say, it can neither bring in what the journals have
-     * nor lock out others. So it does that with copies of all files, if nobody has written to them meanwhile.
+     * Copies the database and its journals as plain files, and checks that nobody wrote to them meanwhile. This is for
+     * directories that SQLite can't write to, such as read-only media: there it can neither recover the journals nor
+     * lock out other programs.
      */
     private void copyFiles(Path file) throws IOException {
         for (int i = 0; i < TRIES; i++) {
@@ -134,12 +140,12 @@ public final class DatabaseSnapshot implements AutoCloseable {
     }
 
     private static void copy(Path from, Path to) throws IOException {
-        try (OutputStream out = Files.newOutputStream(to)) { // with rights of its own
+        try (OutputStream out = Files.newOutputStream(to)) { // doesn't inherit the source's permissions
             Files.copy(from, out);
         }
     }
 
-    /** A journal goes with its transaction, which then shows in {@link #states}. */
+    /** Copies a journal if it exists. It disappears when its transaction ends, which {@link #states} then detects. */
     private static void copyIfThere(Path journal, Path to) throws IOException {
         try {
             copy(journal, to);
@@ -169,7 +175,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
         }
     }
 
-    /** It stands alone, and is gone once this is closed. */
+    /** Returns the copy. It needs no journal, and is deleted when this snapshot is closed. */
     public Path file() {
         return copy;
     }

@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
 public final class DiskSpaceOnNodes {
 
     /**
-     * The disk of a member.
+     * The free disk space of a member.
      *
-     * @param freeBytes null for this node, and for one that didn't say
+     * @param freeBytes null for this node, and for a node that didn't report it
      */
     public record Disk(int nodeId, boolean voter, @Nullable Long freeBytes) {
 
@@ -31,24 +31,29 @@ public final class DiskSpaceOnNodes {
         }
     }
 
-    /** Left free for the log and the database, which go on being written. */
+    /** Space to leave free for the log and the database, which keep growing. */
     private static final long SPARE_BYTES = 16 << 20;
 
     private static final Logger log = LoggerFactory.getLogger(DiskSpaceOnNodes.class);
 
     private final Supplier<List<Disk>> members;
 
-    /** @param members asked at each load */
+    /**
+     * Creates the check.
+     *
+     * @param members returns the disks of all members; called for each load
+     */
     public DiskSpaceOnNodes(Supplier<List<Disk>> members) {
         this.members = members;
     }
 
     /**
-     * The packed file goes into the log, and into the database until the load is done; then it is unpacked.
+     * Checks that the nodes have space to load a file. The compressed file goes into the log, and also into the
+     * database until the load is done; then it is uncompressed.
      *
-     * @param file that is to be loaded
-     * @return what to tell of nodes that will wait for room while the others go on
-     * @throws IOException when this node has no room, or so many others that no write could be done
+     * @param file the database to load
+     * @return warnings about nodes that will wait for space while the others continue
+     * @throws IOException if this node lacks space, or so many others do that no write could be committed
      */
     List<String> check(Path file) throws IOException {
         Path directory = Directories.of(file);
@@ -56,7 +61,7 @@ public final class DiskSpaceOnNodes {
         long bytes = Files.size(file);
         long room = Files.getFileStore(directory).getUsableSpace() - SPARE_BYTES;
         if (room > 2 * bytes && disks.stream().noneMatch(disk -> disk.lacks(3 * bytes))) {
-            return List.of(); // however little can be saved by packing it
+            return List.of(); // fits even if it doesn't compress at all
         }
         long packed = packedBytes(file);
         String need =

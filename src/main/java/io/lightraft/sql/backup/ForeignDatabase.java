@@ -34,7 +34,7 @@ final class ForeignDatabase {
 
     private static final Logger log = LoggerFactory.getLogger(ForeignDatabase.class);
 
-    /** From then on nodes leave LIKE alone, so that a schema may have it in an index. */
+    /** From this version of the rules on, nodes leave LIKE alone, so a schema may use it in an index. */
     private static final int RULES_OF_LIKE = 4;
 
     private final Path file;
@@ -45,8 +45,10 @@ final class ForeignDatabase {
     private final List<DeterministicFunctions> functions = new ArrayList<>();
 
     /**
-     * @param session by which it can be cancelled
-     * @param rules in force on all nodes
+     * Creates the preparation for one file.
+     *
+     * @param session the session through which it can be cancelled
+     * @param rules the rules in force on all nodes
      */
     ForeignDatabase(Path file, Session session, ClusterLimits limits, Rules rules) {
         this.file = file;
@@ -56,9 +58,11 @@ final class ForeignDatabase {
     }
 
     /**
-     * @param madeHere whether SQLite has just made it of a text, so that its pages are whole
-     * @return what was mended, and what can't be used, in words for the user
-     * @throws ReplicaException.Rejected when the cluster could not go on with it
+     * Checks and repairs the file in place.
+     *
+     * @param madeHere whether SQLite has just built the file from a script, so that its pages need no check
+     * @return notes for the user on what was repaired and what can't be used
+     * @throws ReplicaException.Rejected if the cluster could not run with this file
      */
     List<String> prepare(boolean madeHere) {
         try {
@@ -112,12 +116,12 @@ final class ForeignDatabase {
         }
     }
 
-    /** With the functions of nodes whose answers an index may hold. */
+    /** Opens the file with the SQL functions that nodes use, since an index may hold their results. */
     private SQLiteConnection openAlone() throws SQLException {
         SQLiteConnection connection = SqliteConnections.openNew(file, limits);
         try {
             addFunctions(connection);
-            // Its indexes are checked, and nothing interrupts SQLite's own.
+            // The integrity check evaluates indexes, and SQLite's built-in functions can't be interrupted.
             LongTextFunctions.replaceAllButLike(connection, limits.maxValueBytes());
             LongTextFunctions.replaceLike(connection);
             return connection;
@@ -134,7 +138,9 @@ final class ForeignDatabase {
         session.runs(() -> ScriptedDatabase.interrupt(connection));
     }
 
-    /** What SQLite can't open with the settings of a node would keep all of them from starting. */
+    /**
+     * Opens the file with a node's settings. A file that SQLite can't open that way would keep all nodes from starting.
+     */
     private void openAsNodesDo() throws SQLException, IOException {
         try (Writer writer = new Writer(file, limits)) {
             addFunctions(writer.connection());

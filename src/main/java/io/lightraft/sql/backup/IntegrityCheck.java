@@ -20,22 +20,22 @@ import org.sqlite.Function;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Checks all pages, rows and indexes of a database from elsewhere. A node ends when it deletes a row that an index lacks,
- * so indexes that don't fit their rows are made anew. Confined to the request.
+ * Checks all pages, rows and indexes of a database from elsewhere. Rebuilds indexes that don't match their tables,
+ * because a node stops when it deletes a row that is missing from an index. Confined to the request.
  */
 final class IntegrityCheck {
 
     private static final Pattern OF_INDEX = Pattern.compile("(a row|rowid|non-unique|wrong) .* index (?<name>.*)");
     private static final String REPEATS = "non-unique";
 
-    /** Rows that are not as their table wants them now, as it was changed since. */
+    /** Matches messages about rows that violate their table's definition, because it was changed later. */
     private static final Pattern OF_VALUES = Pattern.compile("(NULL|\\S+) value in .*|CHECK constraint failed in .*");
 
     private static final Pattern UNKNOWN =
             Pattern.compile("(?:unknown|no such) (?<what>function|collation sequence): (?<name>.*?)(\\(\\))?");
     private static final int USUAL_LIMIT = 100;
 
-    /** Opens the database as a node does, for one purpose. */
+    /** Opens a new connection to the database, set up like a node's, for a single use. */
     interface Connections {
         SQLiteConnection open() throws SQLException;
     }
@@ -43,13 +43,21 @@ final class IntegrityCheck {
     private final Connections connections;
     private final List<String> notes;
 
-    /** @param notes gets what was mended, and what can't be used */
+    /**
+     * Creates the check.
+     *
+     * @param notes receives notes on what was repaired and what can't be used
+     */
     IntegrityCheck(Connections connections, List<String> notes) {
         this.connections = connections;
         this.notes = notes;
     }
 
-    /** @throws IOException when it stays damaged */
+    /**
+     * Checks the database and rebuilds broken indexes.
+     *
+     * @throws IOException if the damage can't be repaired
+     */
     void run() throws SQLException, IOException {
         Set<String> seen = new HashSet<>();
         while (true) {
@@ -76,7 +84,7 @@ final class IntegrityCheck {
         }
     }
 
-    /** Each kind of complaint once, without the numbers of rows. */
+    /** Returns the distinct messages of SQLite's integrity check, without row numbers. */
     private Set<String> complaints() throws SQLException {
         try (SQLiteConnection connection = connections.open()) {
             Set<String> defined = new HashSet<>();
@@ -89,7 +97,7 @@ final class IntegrityCheck {
                     if (unknown.matches() && defined.add(unknown.group())) {
                         standIn(connection, unknown.group("what"), unknown.group("name"));
                     } else if (!oneByOne && SqlErrors.isResult(e)) {
-                        oneByOne = true; // as a virtual one can't be opened, for want of its tokenizer say
+                        oneByOne = true; // a virtual table can't be opened, e.g. its tokenizer is missing
                     } else {
                         throw e;
                     }
@@ -108,10 +116,14 @@ final class IntegrityCheck {
         return all;
     }
 
-    /** @param table empty for the whole file */
+    /**
+     * Runs the integrity check and returns its distinct messages.
+     *
+     * @param table the table to check; empty for the whole file
+     */
     private static Set<String> complaints(SQLiteConnection connection, String table) throws SQLException {
         Set<String> kinds = new LinkedHashSet<>();
-        // A damaged tree may have more to say than there is memory for.
+        // Try with a limit first: a damaged b-tree may produce more messages than fit in memory.
         if (ask(connection, table, USUAL_LIMIT, kinds) && kinds.stream().allMatch(IntegrityCheck::isOfRows)) {
             ask(connection, table, Integer.MAX_VALUE, kinds);
         }
@@ -124,7 +136,7 @@ final class IntegrityCheck {
                 || OF_VALUES.matcher(complaint).matches();
     }
 
-    /** Whether there may be more. */
+    /** Adds the messages of one integrity check to {@code kinds}. Returns whether there may be more than the limit. */
     private static boolean ask(SQLiteConnection connection, String table, int limit, Set<String> kinds)
             throws SQLException {
         String what = table.isEmpty() ? "" + limit : "'" + table.replace("'", "''") + "'";
@@ -139,7 +151,7 @@ final class IntegrityCheck {
         return count >= limit;
     }
 
-    /** Of an application's function or collation, so that all else can be checked. */
+    /** Defines a stub for an application's function or collation, so that everything else can be checked. */
     private static void standIn(SQLiteConnection connection, String what, String name) throws SQLException {
         if (what.equals("function")) {
             Function.create(
@@ -180,7 +192,7 @@ final class IntegrityCheck {
                         notes.add("the index " + name + " is unique, and some rows repeat others: " + why);
                     } else if (!UNKNOWN.matcher(why).matches()) {
                         throw e;
-                    } // else no node can write to that table, nor come to harm
+                    } // else no node can write to that table, so it is harmless
                 }
             }
         }

@@ -27,8 +27,8 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes whole databases into the cluster: SQLite files, and SQL text. What comes is kept in a file first; the database is
- * made of it here, beside the one in use, and then put in its place on all nodes at once. Thread-safe.
+ * Loads whole databases into the cluster, from SQLite files or SQL text. The upload is saved to a file first. This node
+ * builds the new database from it, next to the one in use, which is then replaced on all nodes at once. Thread-safe.
  */
 public final class Loads {
 
@@ -43,7 +43,11 @@ public final class Loads {
     private final Path directory;
     private final DiskSpaceOnNodes room;
 
-    /** @param directory where files are kept while they are loaded; a start of the node empties it */
+    /**
+     * Creates the load service of a node.
+     *
+     * @param directory where files are kept while they are loaded; emptied when the node starts
+     */
     public Loads(Database database, SqliteStateMachine machine, Path directory, DiskSpaceOnNodes room) {
         this.database = database;
         this.machine = machine;
@@ -52,12 +56,12 @@ public final class Loads {
     }
 
     /**
-     * Reads a SQLite file or SQL text to its end; either may be packed with gzip.
+     * Saves an uploaded SQLite file or SQL text to disk. Either may be compressed with gzip.
      *
-     * @param bytes that will come; -1 when nobody knows
-     * @return to be closed when it is loaded
-     * @throws ReplicaException.Rejected when it can't be unpacked
-     * @throws IOException when there is no room for it, before anything is read if that is known
+     * @param bytes the length of the body; -1 if it is unknown
+     * @return the saved upload, which the caller closes after loading it
+     * @throws ReplicaException.Rejected if it can't be uncompressed
+     * @throws IOException if there is no disk space for it; thrown before reading if the length is known
      */
     public ReceivedDatabase receive(InputStream body, long bytes) throws IOException {
         DatabaseCopies.checkDiskSpace(bytes, directory);
@@ -83,7 +87,7 @@ public final class Loads {
         return same;
     }
 
-    /** What is to be loaded. */
+    /** An uploaded SQLite file or SQL text that is ready to be loaded. */
     public final class ReceivedDatabase implements AutoCloseable {
 
         private final Path file;
@@ -96,14 +100,14 @@ public final class Loads {
         }
 
         /**
-         * Puts it in the place of what the database has. Where there are tables, and they are not to be replaced, text is
-         * run as one transaction, and a SQLite file is refused.
+         * Replaces the database with the upload. If the database has tables and {@code replace} is false, SQL text is
+         * run in it as one transaction instead, and a SQLite file is refused.
          *
-         * @param session by which it can be cancelled as long as nothing has changed
-         * @param options how long it may wait for a leader, and for others who write
-         * @return what the last statement of a text gave; null for a SQLite file
-         * @throws SqlFailure when a statement of a text failed, and nothing has changed
-         * @throws ReplicaException.Rejected when it can't be loaded, and nothing has changed
+         * @param session the session through which the load can be cancelled, as long as nothing has changed
+         * @param options how long to wait for a leader, and for other writers
+         * @return the result of the last statement of SQL text; null for a SQLite file
+         * @throws SqlFailure if a statement of the text failed; nothing has changed then
+         * @throws ReplicaException.Rejected if the upload can't be loaded; nothing has changed then
          */
         public StatementResult.@Nullable Changed load(Session session, boolean replace, ReadOptions options)
                 throws IOException {
@@ -123,7 +127,7 @@ public final class Loads {
             }
             StatementResult.Changed last = run(session, adds, options);
             if (!adds) {
-                DatabaseCopies.delete(file); // its room is needed
+                DatabaseCopies.delete(file); // its disk space is needed
                 prepare(made, session, true);
                 replicate(made, session, replace, options.timeout());
             }
@@ -136,7 +140,7 @@ public final class Loads {
             }
         }
 
-        /** Runs a text in the database that is there, or makes one of it. */
+        /** Runs the SQL text in the existing database if {@code adds} is set, or else builds a new database from it. */
         private StatementResult.Changed run(Session session, boolean adds, ReadOptions options) throws IOException {
             try (InputStream content = Files.newInputStream(file)) {
                 Script script = new Script(content, machine.limits().maxStatementBytes());
@@ -154,7 +158,7 @@ public final class Loads {
             notes.addAll(room.check(database));
         }
 
-        /** What was mended in the database, and what of it can't be used; for the user, once it is loaded. */
+        /** Returns notes for the user, after the load, on what was repaired in the database and what can't be used. */
         public List<String> notes() {
             return notes;
         }
@@ -172,7 +176,7 @@ public final class Loads {
         }
     }
 
-    /** The file is gone afterwards. */
+    /** Sends a database file to all nodes through the log. The file is deleted along the way. */
     private void replicate(Path file, Session session, boolean replace, Duration timeout) throws IOException {
         try {
             StatementResult.Failed failure =

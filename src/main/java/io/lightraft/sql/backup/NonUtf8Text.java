@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles texts that are not UTF-8, as old programs have put them into databases: SQLite keeps their bytes as they are, and
- * so do statements that name them in hexadecimal digits.
+ * Handles text values that are not valid UTF-8, which old programs have stored in databases. SQLite keeps their bytes
+ * unchanged, and so does a statement that spells them in hexadecimal.
  */
 final class NonUtf8Text {
 
@@ -22,7 +22,7 @@ final class NonUtf8Text {
         return decode(text) != null;
     }
 
-    /** Null for bytes that are no UTF-8. */
+    /** Decodes UTF-8, or returns null if the bytes are not valid UTF-8. */
     static @Nullable String decode(byte[] text) {
         try {
             return UTF_8.newDecoder().decode(ByteBuffer.wrap(text)).toString();
@@ -31,14 +31,17 @@ final class NonUtf8Text {
         }
     }
 
-    /** An expression that gives a text of these bytes. */
+    /** Returns an SQL expression for the text that has exactly these bytes. */
     static String literal(byte[] text) {
         return "CAST(x'" + HexFormat.of().formatHex(text) + "' AS TEXT)";
     }
 
-    /** The same statement, with such texts in digits; null when there is one that is a name. */
+    /**
+     * Rewrites a statement so that its non-UTF-8 strings are spelled in hexadecimal. Returns null if a name is not
+     * UTF-8.
+     */
     static @Nullable String rewrite(byte[] statement) {
-        String characters = new String(statement, ISO_8859_1); // one for each byte
+        String characters = new String(statement, ISO_8859_1); // one character per byte
         SqlLexer lexer = new SqlLexer(characters);
         StringBuilder sql = new StringBuilder();
         int copied = 0;
@@ -51,13 +54,14 @@ final class NonUtf8Text {
                 return null;
             }
             sql.append(withoutOldComments(characters.substring(copied, token.start())));
-            sql.append('(').append(literal(token.text().getBytes(ISO_8859_1))).append(')'); // as a DEFAULT needs it
+            // DEFAULT needs the parentheses
+            sql.append('(').append(literal(token.text().getBytes(ISO_8859_1))).append(')');
             copied = token.end();
         }
         return sql.append(withoutOldComments(characters.substring(copied))).toString();
     }
 
-    /** What stands between the tokens is comments. */
+    /** Decodes the rest of a statement. Invalid bytes can only be in comments there, so they may be replaced. */
     private static String withoutOldComments(String characters) {
         return new String(characters.getBytes(ISO_8859_1), UTF_8);
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutgoingDatabase extends InputStream {
 
-    /** The usual 512 take half as long again. */
+    /** The deflater's buffer size. With the default of 512 bytes, compressing takes 50% longer. */
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final Path file;

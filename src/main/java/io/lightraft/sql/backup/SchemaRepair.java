@@ -20,28 +20,37 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Takes out of a schema what would end a node at a later write, or make nodes differ: what reaches into Lightraft's own
- * tables or into those of a virtual table, and damaged virtual tables. Confined to the request.
+ * Removes from a schema whatever would stop a node at a later write, or make nodes differ: objects that touch
+ * Lightraft's own tables or the shadow tables of a virtual table. Also rebuilds or refuses damaged virtual tables.
+ * Confined to the request.
  */
 final class SchemaRepair {
 
     private static final String OBJECTS =
             "SELECT type, name, tbl_name, sql FROM sqlite_schema WHERE sql NOT NULL ORDER BY rowid DESC";
-    /** Behind it SQLite picks rowids by chance. */
+    /** The largest rowid. Once a table has it, SQLite picks new rowids at random. */
     private static final long LARGEST_ROWID = Long.MAX_VALUE;
 
     private final SQLiteConnection connection;
     private final JdbcTemplate jdbc;
     private final List<String> notes;
 
-    /** @param notes gets what was changed, and what can't be used */
+    /**
+     * Creates the repair.
+     *
+     * @param notes receives notes on what was changed and what can't be used
+     */
     SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String> notes) {
         this.connection = connection;
         this.jdbc = jdbc;
         this.notes = notes;
     }
 
-    /** @throws IOException when there is something that can't be mended */
+    /**
+     * Checks every object of the schema, and repairs what it can.
+     *
+     * @throws IOException if something can't be repaired
+     */
     void run() throws SQLException, IOException {
         List<Map<String, Object>> objects = jdbc.queryForList(OBJECTS);
         boolean hasVirtualTables = objects.stream().anyMatch(SchemaRepair::isVirtual);
@@ -78,7 +87,7 @@ final class SchemaRepair {
         return name.regionMatches(true, 0, SqlText.RESERVED_PREFIX, 0, SqlText.RESERVED_PREFIX.length());
     }
 
-    /** A view may read what it likes. */
+    /** Whether an object has a reserved name, or is a trigger that mentions one. A view may read any table. */
     private static boolean namesReserved(String name, String sql) {
         return isReserved(name)
                 || sql.regionMatches(true, 0, "CREATE TRIGGER", 0, 14)
@@ -109,7 +118,7 @@ final class SchemaRepair {
                     String.join(",", jdbc.queryForList("SELECT '''1''' FROM pragma_table_info(?)", String.class, name));
         } catch (DataAccessException e) {
             String why = NodeFault.reason(e);
-            if (!why.startsWith("no such module")) { // which SchemaReview tells
+            if (!why.startsWith("no such module")) { // SchemaReview reports that
                 notes.add("the virtual table " + table + " can't be opened: " + why);
             }
             return;
@@ -147,7 +156,7 @@ final class SchemaRepair {
         return attempt("INSERT INTO " + table + "(" + table + ") VALUES('rebuild')");
     }
 
-    /** Why a node would come to its end with one of these writes; null when it wouldn't. Nothing of them stays. */
+    /** Tries the writes and rolls them back. Returns the error that would stop a node, or null if there is none. */
     private @Nullable String damage(List<String> writes) throws SQLException {
         for (String write : writes) {
             SqliteConnections.execute(connection, "BEGIN");
@@ -156,11 +165,11 @@ final class SchemaRepair {
                 SqliteConnections.execute(connection, write);
                 done = true;
                 SqliteConnections.execute(
-                        connection, "SAVEPOINT written"); // until then full-text tables keep it in memory
+                        connection, "SAVEPOINT written"); // makes full-text tables flush to the file
             } catch (SQLException e) {
                 if (done || SqlErrors.isDamagedFile(e)) {
                     return SqlErrors.message(e);
-                } // else it is an answer, such as that a key is there already
+                } // else it is an ordinary error, such as a duplicate key
             } finally {
                 SqliteConnections.execute(connection, "ROLLBACK");
             }
@@ -168,7 +177,7 @@ final class SchemaRepair {
         return null;
     }
 
-    /** False when it failed, and nothing of it stays. */
+    /** Runs a write in its own transaction. Returns false if it failed and was rolled back. */
     private boolean attempt(String write) throws SQLException {
         SqliteConnections.execute(connection, "BEGIN");
         try {
@@ -218,7 +227,7 @@ final class SchemaRepair {
                             "SELECT 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " = " + LARGEST_ROWID)
                     .isEmpty();
         } catch (DataAccessException e) {
-            return false; // it has no rowids
+            return false; // the table has no rowids
         }
     }
 }

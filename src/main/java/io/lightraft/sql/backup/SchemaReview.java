@@ -12,12 +12,12 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Finds functions, collations and modules in a schema that only the application had which made it. Goes by the text alone,
- * as preparing a statement with nested views can take longer than anybody waits.
+ * Finds functions, collations and modules in a schema that only the application that created it had. Looks only at the
+ * SQL text, because preparing a statement with nested views can take far too long.
  */
 final class SchemaReview {
 
-    /** Behind which an expression may begin. */
+    /** The keywords after which an expression may begin. */
     private static final Set<String> BEFORE_EXPRESSION = Set.of(
             "ALL",
             "AND",
@@ -41,7 +41,7 @@ final class SchemaReview {
             "WHEN",
             "WHERE");
 
-    /** With a bracket behind them as if they were functions. */
+    /** Keywords that can be followed by a parenthesis, and then look like function calls. */
     private static final Set<String> KEYWORDS = Set.of(
             "ALL",
             "AND",
@@ -73,7 +73,9 @@ final class SchemaReview {
             "WHEN",
             "WHERE");
 
-    /** The list of the connection has those that the schema names as well. */
+    /**
+     * The built-in collations. The connection's own list is no use: it also has every collation that the schema names.
+     */
     private static final Set<String> COLLATIONS = Set.of("binary", "nocase", "rtrim");
 
     private final JdbcTemplate jdbc;
@@ -93,7 +95,7 @@ final class SchemaReview {
         return names;
     }
 
-    /** What can't be used of a database, and why; all else can. */
+    /** Returns a note for each object of the schema that can't be used, with the reason. */
     static List<String> of(JdbcTemplate jdbc) {
         SchemaReview review = new SchemaReview(jdbc);
         List<String> notes = new ArrayList<>();
@@ -131,7 +133,7 @@ final class SchemaReview {
         return !known.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    /** As json_each() is, which is on no list until it is used. */
+    /** Whether the name is a table-valued function such as json_each(). Those are on no list until they are used. */
     private boolean isTable(String name) {
         try {
             jdbc.queryForList("SELECT 1 FROM " + Token.quoted(name) + " LIMIT 0");
@@ -156,7 +158,7 @@ final class SchemaReview {
                 && !isCommonTable(tokens, at + 1);
     }
 
-    /** {@code name(columns) AS}, in WITH. */
+    /** Whether the parenthesis at {@code open} belongs to {@code name(columns) AS} in a WITH clause. */
     private static boolean isCommonTable(List<Token> tokens, int open) {
         int depth = 0;
         for (int i = open; i < tokens.size(); i++) {

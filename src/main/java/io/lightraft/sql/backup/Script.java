@@ -24,26 +24,28 @@ final class Script {
     private final ScriptInput text;
     private final int longest;
     private final StatementScanner scanner = new StatementScanner();
-    /** That a statement has made. */
+    /** The names of the virtual tables that the script has created so far. */
     private final Set<String> virtualTables = new HashSet<>();
 
     private byte[] chunk = new byte[0];
-    /** Of the one before. */
+    /** The last byte of the previous chunk. */
     private byte lastOfChunk = '\n';
 
     private int next;
-    /** Up to {@link #next}, and up to the last statement. */
+    /** The number of newlines before {@link #next}. {@link #newlinesBefore} counts those before the last statement. */
     private int newlines;
 
     private int newlinesBefore;
     private int line = 1;
     private boolean isEmpty = true;
-    /** Of the first text that is no UTF-8; 0 when there is none. */
+    /** The line of the first statement that is not valid UTF-8; 0 if there is none. */
     private int lineOfOldText;
 
     /**
-     * @param text of any length
-     * @param longest statement that is taken, in bytes
+     * Opens a script.
+     *
+     * @param text the SQL text, of any length
+     * @param longest the maximum length of a statement, in bytes
      */
     Script(InputStream text, int longest) throws IOException {
         this.text = new ScriptInput(text);
@@ -51,9 +53,9 @@ final class Script {
     }
 
     /**
-     * The next one, without comments before it and without its semicolon; null at the end.
+     * Returns the next statement, without leading comments and without its semicolon, or null at the end.
      *
-     * @throws SqlFailure also when there is none at all, which would take the place of a whole database
+     * @throws SqlFailure also if the script has no statement at all, since loading it would empty the database
      */
     @Nullable
     String next() throws IOException {
@@ -69,8 +71,8 @@ final class Script {
     }
 
     /**
-     * Whether it makes a table that SQLite has by itself: sqlite_sequence, or one in which a virtual table keeps its data.
-     * sqlite3's {@code .schema} writes them among the others; where it reads them, it goes on behind the error.
+     * Whether a statement creates a table that SQLite creates itself: sqlite_sequence, or a shadow table of a virtual
+     * table. sqlite3's {@code .schema} prints those too; when sqlite3 reads them back, it continues after the error.
      */
     private boolean isMadeBySqlite(String sql) {
         if (!sql.regionMatches(true, 0, "CREATE ", 0, 7)) {
@@ -133,7 +135,7 @@ final class Script {
         return chunk.length > 0;
     }
 
-    /** Reads a line that is for sqlite3 itself, or a comment behind a number sign, up to its end. */
+    /** Reads and handles the rest of a line that is a dot command of sqlite3, or a comment starting with {@code #}. */
     private void runCommand() throws IOException {
         FastByteArrayOutputStream bytes = new FastByteArrayOutputStream(64);
         while ((next < chunk.length || readChunk()) && chunk[next] != '\n') {
@@ -183,7 +185,7 @@ final class Script {
         return all.substring(start);
     }
 
-    /** What the user should know of the text, once it is loaded. */
+    /** Returns notes about the script, to show to the user after the load. */
     List<String> notes() {
         return lineOfOldText == 0
                 ? List.of()
@@ -193,10 +195,10 @@ final class Script {
     }
 
     /**
-     * What the last statement's text tells.
+     * Parses the statement that was read last.
      *
-     * @throws SqlFailure for one that the cluster refuses, and for ROLLBACK, with which sqlite3 ends the dump of a database
-     *     that it found damaged
+     * @throws SqlFailure if the cluster refuses the statement, or if it is a ROLLBACK: that is how sqlite3 ends the
+     *     dump of a database that it found damaged
      */
     SqlText parse(String sql) {
         SqlText parsed = SqlText.parse(sql);
@@ -209,7 +211,7 @@ final class Script {
         return parsed;
     }
 
-    /** Where the last statement began, from 1. */
+    /** Returns the line on which the last statement began, counted from 1. */
     int line() {
         return line;
     }

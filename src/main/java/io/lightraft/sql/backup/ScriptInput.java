@@ -12,9 +12,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads SQL text as it was before Windows saved it: in UTF-8, without a byte order mark, and with plain ends of lines. If the
- * first line ends as on Windows, all do, those within values included; sqlite3 reads them so, too. In other texts what looks
- * like such an end is part of a value.
+ * Reads SQL text and undoes what Windows did to it: the result is UTF-8, without a byte order mark, and with LF line
+ * endings. If the first line ends in CRLF, every CRLF is converted, even inside values, as sqlite3 does. Otherwise a
+ * CRLF is taken to be part of a value.
  */
 final class ScriptInput {
 
@@ -22,15 +22,17 @@ final class ScriptInput {
     private static final byte[] MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
     private final InputStream bytes;
-    /** Of text in UTF-16, as PowerShell writes what a program prints into a file; null for others. */
+    /** Decodes UTF-16, which PowerShell writes when it redirects a program's output to a file. Null for other text. */
     private final @Nullable Reader wide;
 
     private boolean begun;
     private boolean ended;
     private boolean ofWindows;
-    /** All of it would be one line, and a comment at its beginning the whole. */
+    /**
+     * Whether lines end in a bare CR. Unconverted, the text would be one line, which a leading comment would swallow.
+     */
     private boolean ofOldMacs;
-    /** What ends the value or comment that the text is in; 0 outside. */
+    /** The character that ends the current string or comment; 0 outside of one. */
     private int closing;
 
     private int previous;
@@ -46,12 +48,12 @@ final class ScriptInput {
         wide = mark == 0xFFFE || mark == 0xFEFF ? new InputStreamReader(bytes, UTF_16) : null;
     }
 
-    /** Nothing more is read. */
+    /** Stops reading: the rest of the text is ignored. */
     void end() {
         ended = true;
     }
 
-    /** The next part of the text; empty at its end. */
+    /** Returns the next chunk of the text, or an empty array at the end. */
     byte[] next() throws IOException {
         byte[] chunk = ended ? new byte[0] : read();
         if (!begun) {
@@ -66,7 +68,7 @@ final class ScriptInput {
         if (!ofWindows) {
             return chunk;
         }
-        while (chunk.length > 0 && chunk[chunk.length - 1] == '\r') { // whose line may end in the next part
+        while (chunk.length > 0 && chunk[chunk.length - 1] == '\r') { // its LF may be in the next chunk
             byte[] more = read();
             if (more.length == 0) {
                 break;
@@ -78,7 +80,7 @@ final class ScriptInput {
         return withPlainEnds(chunk);
     }
 
-    /** But for those in values. */
+    /** Replaces each CR with LF, except inside quotes. */
     private void endLinesOfOldMacs(byte[] chunk) {
         for (int i = 0; i < chunk.length; i++) {
             byte next = chunk[i];
@@ -95,7 +97,7 @@ final class ScriptInput {
                 closing = '\r';
             } else if (previous == '/' && next == '*') {
                 closing = '*';
-                next = 0; // which may not end it as well
+                next = 0; // this * must not also close the comment
             }
             previous = next;
         }

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a script in the database that is in use, as one transaction, whatever it says of transactions itself. It may be of any
- * length, so its statements leave in portions. Confined to the request.
+ * Runs a script in the live database as one transaction, ignoring the script's own BEGIN and COMMIT. A script may be of
+ * any length, so its statements are sent in batches. Confined to the request.
  */
 final class ScriptTransaction implements ResultSink {
 
@@ -30,7 +30,7 @@ final class ScriptTransaction implements ResultSink {
     private final SqlEngine engine;
     private final Session session;
     private final ReadOptions options;
-    /** To be sent, and where each began. */
+    /** The statements of the next batch. {@link #lines} has the line on which each began. */
     private final List<ParsedStatement> statements = new ArrayList<>();
 
     private final List<Integer> lines = new ArrayList<>();
@@ -46,8 +46,10 @@ final class ScriptTransaction implements ResultSink {
     }
 
     /**
-     * @return what the last statement gave that wrote
-     * @throws SqlFailure at the first that fails
+     * Runs the whole script.
+     *
+     * @return the result of the last statement that wrote
+     * @throws SqlFailure at the first statement that fails
      */
     StatementResult.Changed run(Script script) throws IOException {
         boolean begun = false;

@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Makes a database of a script with plain SQLite, beside the one that is in use. What the cluster refuses is refused here,
- * too. Confined to the request.
+ * Builds a database from a script with plain SQLite, next to the one in use. Statements that the cluster refuses are
+ * refused here too. Confined to the request.
  */
 final class ScriptedDatabase {
 
@@ -38,9 +38,9 @@ final class ScriptedDatabase {
             Pattern.compile("CREATE\\s+(TEMP\\s+|TEMPORARY\\s+)?(VIEW|TRIGGER)\\b", Pattern.CASE_INSENSITIVE);
 
     private final SQLiteConnection connection;
-    /** Of the views and tables that the script has made. */
+    /** The sizes of the views and tables that the script has created. */
     private final RelationSizes sizes = new RelationSizes(null, Map.of());
-    /** Rows to be inserted together, and where each began: so a dump takes no longer than with sqlite3. */
+    /** INSERTs waiting to run together, which loads a dump as fast as sqlite3 does. {@link #lines} has their lines. */
     private final List<String> inserts = new ArrayList<>();
 
     private final List<Integer> lines = new ArrayList<>();
@@ -51,10 +51,12 @@ final class ScriptedDatabase {
     }
 
     /**
-     * @param file that does not exist yet; of no use when this fails
-     * @param session by which it can be cancelled
-     * @return what the last statement gave
-     * @throws SqlFailure at the first that fails
+     * Runs a script in a new database file.
+     *
+     * @param file the file to create; it is unusable if this method fails
+     * @param session the session through which it can be cancelled
+     * @return the result of the last statement
+     * @throws SqlFailure at the first statement that fails
      */
     static StatementResult.Changed make(Path file, Script script, Session session, ClusterLimits limits)
             throws IOException {
@@ -76,7 +78,7 @@ final class ScriptedDatabase {
         try {
             connection.getDatabase().interrupt();
         } catch (SQLException e) {
-            // It is closed, so nothing runs.
+            // The connection is closed, so there is nothing to interrupt.
         }
     }
 
@@ -93,7 +95,7 @@ final class ScriptedDatabase {
                 runUnlessOfNoSequence(text, script.line());
                 if (text.kind() == Kind.WRITE && text.head().isSchemaTable()) {
                     SqliteConnections.execute(
-                            connection, "PRAGMA writable_schema = RESET"); // else it goes by the old one
+                            connection, "PRAGMA writable_schema = RESET"); // or SQLite keeps the old schema
                     SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
                 }
             }
@@ -111,7 +113,10 @@ final class ScriptedDatabase {
         }
     }
 
-    /** A dump empties sqlite_sequence also where its database only once had an AUTOINCREMENT table. */
+    /**
+     * Runs a statement, unless it empties a sqlite_sequence that doesn't exist. A dump has such a statement if its
+     * database once had an AUTOINCREMENT table.
+     */
     private void runUnlessOfNoSequence(SqlText text, int line) throws SQLException {
         boolean empties = text.head().verb().equals("DELETE")
                 && "sqlite_sequence".equalsIgnoreCase(text.head().table());
@@ -128,7 +133,7 @@ final class ScriptedDatabase {
         }
     }
 
-    /** SQLite can't be interrupted while it prepares a statement. */
+    /** Refuses a statement that is too large to prepare, because SQLite can't be interrupted while it prepares one. */
     private void checkSize(SqlText text, int line) {
         String table = text.head().table();
         boolean isView = text.sql().regionMatches(true, 0, "CREATE", 0, 6)
@@ -142,7 +147,10 @@ final class ScriptedDatabase {
         }
     }
 
-    /** Values, into an ordinary table, where nothing can be refused. For SQLite, a text ends at a NUL. */
+    /**
+     * Whether a statement only inserts values into an ordinary table, so that it needs no checks. It must not contain a
+     * NUL, where SQLite would stop reading.
+     */
     private static boolean onlyInserts(String sql) {
         String table = sql.regionMatches(true, 0, INSERT, 0, INSERT.length()) && sql.indexOf('\0') < 0 && !hasQuery(sql)
                 ? SqlHead.of(sql).table()
@@ -150,7 +158,7 @@ final class ScriptedDatabase {
         return table != null && !table.startsWith("_") && !table.regionMatches(true, 0, "sqlite_", 0, 7);
     }
 
-    /** Or a text with that word in it. */
+    /** Whether the word SELECT appears anywhere in a statement, even inside a string. */
     private static boolean hasQuery(String sql) {
         for (int i = 0; i < sql.length(); i++) {
             if ((sql.charAt(i) | 0x20) == 's' && sql.regionMatches(true, i, "SELECT", 0, 6)) {
@@ -183,7 +191,7 @@ final class ScriptedDatabase {
         }
         SqliteConnections.execute(connection, "RELEASE inserts");
         for (int i = 0; i < inserts.size() && !done; i++) {
-            run(inserts.get(i), lines.get(i)); // the one that fails says why
+            run(inserts.get(i), lines.get(i)); // one by one, to find the one that fails
         }
         inserts.clear();
         lines.clear();

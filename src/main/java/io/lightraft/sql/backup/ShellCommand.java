@@ -8,17 +8,17 @@ import java.util.TreeSet;
 /** A dot command of sqlite3 in a script, and what it means here. */
 enum ShellCommand {
 
-    /** It changes how sqlite3 prints, or what it writes elsewhere. */
+    /** The command is ignored: it only changes how sqlite3 prints, or writes somewhere else. */
     PASSED_OVER(".auth .backup .bail .binary .cd .changes .check .connection .crlf .crnl .databases .dbconfig .dbinfo"
             + " .dbtotxt .dump .echo .eqp .excel .expert .explain .filectrl .fullschema .header .headers .help .indexes"
             + " .indices .intck .limit .lint .log .mode .nonce .nullvalue .once .output .print .progress .prompt .recover"
             + " .save .scanstats .schema .selftest .separator .sha3sum .show .stats .tables .testcase .testctrl .timeout"
             + " .timer .trace .version .vfsinfo .vfslist .vfsname .width .www"),
 
-    /** Nothing behind it is read. */
+    /** The command ends the script: nothing after it is read. */
     ENDS(".exit .quit"),
 
-    /** What follows may rely on what it does. */
+    /** The command is refused, because later statements may rely on its effect. */
     DOES_SOMETHING(".archive .clone .import .imposter .load .open .parameter .read .restore .session .shell .system"
             + " .unmodule");
 
@@ -28,7 +28,11 @@ enum ShellCommand {
         this.names = new TreeSet<>(Arrays.asList(names.split(" ")));
     }
 
-    /** @param name as it was typed: sqlite3 takes the beginning of one as well */
+    /**
+     * Classifies a dot command.
+     *
+     * @param name the command as it was typed; like sqlite3, this accepts a prefix
+     */
     static ShellCommand of(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         for (ShellCommand meaning : values()) {
@@ -41,6 +45,6 @@ enum ShellCommand {
                 return meaning;
             }
         }
-        return DOES_SOMETHING; // for all that is known here
+        return DOES_SOMETHING; // unknown, so assume the worst
     }
 }

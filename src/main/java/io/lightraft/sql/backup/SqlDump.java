@@ -24,21 +24,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes a database as SQL, which nc and any sqlite3 can load: old ones know the schema by the name of sqlite_master only.
- * It is what sqlite3's {@code .dump} writes, and keeps two things more: rowids that loading the rows in their order would
- * not bring back, as full-text indexes refer to them, and {@code user_version}, by which applications know which migrations
- * have run.
+ * Writes a database as SQL that nc and any sqlite3 can load. It says sqlite_master, the only name that old versions
+ * know.
+ *
+ * <p>The output is that of sqlite3's {@code .dump}, but keeps two more things. One is rowids that inserting the rows in
+ * order would not restore, because full-text indexes refer to them. The other is {@code user_version}, which tells
+ * applications which migrations have run.
  */
 final class SqlDump {
 
-    /** Without the samples that ANALYZE takes, for which not every build of sqlite3 has a table; it takes them again. */
+    /**
+     * Lists the tables to dump. Skips ANALYZE's samples: not every build of sqlite3 has a table for them, and ANALYZE
+     * can collect them again.
+     */
     private static final String TABLES = "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND sql NOT NULL"
             + " AND name NOT IN ('sqlite_stat3', 'sqlite_stat4') ORDER BY name = 'sqlite_sequence', rowid";
-    /** Behind all rows, so that no trigger fires for those; in the order in which they were made, as one may need another. */
+    /**
+     * Lists indexes, triggers and views. They are written after all rows, so that no trigger fires during the load, and
+     * in order of creation, because one may need another.
+     */
     private static final String OTHERS =
             "SELECT tbl_name, sql FROM sqlite_schema WHERE type <> 'table' AND sql NOT NULL ORDER BY rowid";
 
-    /** The tables in which a virtual one keeps its content. */
+    /** Lists the shadow tables in which a virtual table keeps its content. */
     private static final String SHADOWS = """
             SELECT shadow.name FROM pragma_table_list AS shadow, pragma_table_list AS whole
             WHERE whole.name = ? COLLATE NOCASE AND whole.type = 'virtual' AND shadow.type = 'shadow'
@@ -54,8 +62,10 @@ final class SqlDump {
     }
 
     /**
-     * @param only names of tables; empty for the whole database
-     * @throws ReplicaException.Rejected when one of them isn't there, before anything is written
+     * Dumps a copy of the database.
+     *
+     * @param only the names of the tables to dump; empty for the whole database
+     * @throws ReplicaException.Rejected if one of the tables doesn't exist; nothing has been written then
      */
     static void write(Path copy, List<String> only, OutputStream out) throws IOException {
         try (Connection connection = SqliteConnections.openCopy(copy)) {
@@ -102,7 +112,7 @@ final class SqlDump {
 
     private void table(String name, String sql) throws SQLException, IOException {
         if (sql.toUpperCase(Locale.ROOT).startsWith("CREATE VIRTUAL TABLE")) {
-            // To be entered as it is: creating it would make its own tables, which follow here with their rows.
+            // Insert the definition directly: CREATE would also make the shadow tables, which follow with their rows.
             if (!writesSchema) {
                 line("PRAGMA writable_schema=ON;");
                 writesSchema = true;
@@ -113,7 +123,7 @@ final class SqlDump {
         }
         if (name.equals("sqlite_sequence")) {
             if (column("SELECT 1 FROM sqlite_sequence LIMIT 1").isEmpty()) {
-                return; // it may be all that is left of its tables, and can't be made by itself
+                return; // its AUTOINCREMENT tables may be gone, and it can't be created directly
             }
             line("DELETE FROM sqlite_sequence;");
         } else {
@@ -132,7 +142,7 @@ final class SqlDump {
     private void rows(String table) throws SQLException, IOException {
         List<String> all = column("SELECT name FROM pragma_table_xinfo(?)", table);
         List<String> columns = column("SELECT name FROM pragma_table_xinfo(?) WHERE hidden = 0", table);
-        boolean named = columns.size() < all.size(); // the others are generated
+        boolean named = columns.size() < all.size(); // the other columns are generated
         if (wouldRenumber(table)) {
             named = true;
             Stream.of("rowid", "_rowid_", "oid")
@@ -159,7 +169,7 @@ final class SqlDump {
         }
     }
 
-    /** Whether rows that are inserted in their order would get other rowids than they have. */
+    /** Whether inserting the table's rows in order would give them different rowids. */
     private boolean wouldRenumber(String table) throws SQLException {
         boolean hasHiddenRowid = !column("""
                 SELECT 1 FROM pragma_table_list WHERE schema = 'main' AND name = ?1 AND NOT wr AND name NOT LIKE 'sqlite%'
@@ -170,14 +180,20 @@ final class SqlDump {
                         .isEmpty();
     }
 
-    /** SQL can't have a NUL character in it, and quote() ends a text there. sqlite3's shell drops carriage returns. */
+    /**
+     * Returns an expression that formats a column as an SQL literal. Text with a NUL or CR is written in hexadecimal:
+     * SQL can't contain a NUL and quote() stops there, and sqlite3's shell drops carriage returns.
+     */
     private static String asLiteral(String column) {
         return "iif(typeof(" + column + ") = 'text' AND (instr(" + column + ", char(0)) OR instr(" + column
                 + ", char(13))), 'CAST(x''' || hex(" + column
                 + ") || ''' AS TEXT)', quote(" + column + "))";
     }
 
-    /** Of text that is no UTF-8, as old applications leave it, the bytes: it would not load again. */
+    /**
+     * Rewrites a literal in hexadecimal if it is not valid UTF-8, as old applications leave it. It would not load
+     * otherwise.
+     */
     private static byte[] readable(byte[] literal) {
         if (NonUtf8Text.isUtf8(literal)) {
             return literal;

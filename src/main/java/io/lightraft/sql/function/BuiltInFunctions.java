@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 
-/** SQLite's own functions, called on a connection where none is replaced. Confined to one thread at a time. */
+/** Calls SQLite's built-in functions on a separate connection where none is replaced. For one thread at a time. */
 final class BuiltInFunctions implements AutoCloseable {
 
     private final Map<String, PreparedStatement> calls = new HashMap<>();
@@ -33,7 +33,7 @@ final class BuiltInFunctions implements AutoCloseable {
         try (ResultSet row = call.executeQuery()) {
             return row.next() ? row.getObject(1) : null;
         } catch (SQLException e) {
-            calls.remove(expression); // the driver doesn't run one again that has failed
+            calls.remove(expression); // the driver can't rerun a statement that has failed
             call.close();
             throw e;
         }

@@ -1,6 +1,6 @@
 package io.lightraft.sql.function;
 
-/** Days since 1970 and dates of the Gregorian calendar, which is taken to have been in use for ever, as SQLite does. */
+/** Converts between days since 1970 and dates. Like SQLite, it uses the Gregorian calendar for all years. */
 final class CivilDate {
 
     private static final int YEARS_OF_A_CYCLE = 400;
@@ -11,7 +11,11 @@ final class CivilDate {
 
     private CivilDate() {}
 
-    /** @param day behind the month's last it is one of the next month */
+    /**
+     * Returns the days from 1 January 1970 to a date.
+     *
+     * @param day the day of the month; one past the month's end rolls over into the next month
+     */
     static int days(int year, int month, int day) {
         // The year begins with March, so that 29 February ends it.
         int beginning = month > 2 ? year : year - 1;
@@ -21,7 +25,7 @@ final class CivilDate {
         return cycle * DAYS_OF_A_CYCLE + ofCycle * 365 + ofCycle / 4 - ofCycle / 100 + ofYear - EPOCH;
     }
 
-    /** @return the date as its digits: 20240501 */
+    /** Returns the date of a day since 1970, as a decimal number such as 20240501. */
     static int date(int days) {
         int since = days + EPOCH;
         int cycle = Math.floorDiv(since, DAYS_OF_A_CYCLE);

@@ -7,17 +7,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a date function is to do with a time: {@code '+1 day'}, {@code 'start of month'}.
+ * A modifier of a date function, such as {@code '+1 day'} or {@code 'start of month'}.
  *
- * @param text as it was given; the same comes again with the next row
- * @param amount milliseconds, months, or a day of the week, from Sunday on
+ * @param text the modifier as it was given, to recognize it in the next row
+ * @param amount milliseconds, months, or a day of the week with 0 for Sunday
  */
 record CommonModifier(byte[] text, Kind kind, long amount) {
 
     enum Kind {
-        /** The time is a number of seconds since 1970. Only in front of others. */
+        /** The time is a number of seconds since 1970. Valid only as the first modifier. */
         OF_SECONDS,
-        /** Of a time zone: the cluster's is UTC, so nothing is to be done. */
+        /** A time zone modifier. It does nothing, because the cluster's zone is UTC. */
         NONE,
         PLUS_MILLIS,
         PLUS_MONTHS,
@@ -25,7 +25,7 @@ record CommonModifier(byte[] text, Kind kind, long amount) {
         START_OF_DAY,
         START_OF_MONTH,
         START_OF_YEAR,
-        /** SQLite has to know. */
+        /** Any other modifier, which is left to SQLite. */
         UNKNOWN
     }
 
@@ -33,7 +33,7 @@ record CommonModifier(byte[] text, Kind kind, long amount) {
 
     private static final CommonModifier TOO_LONG = new CommonModifier(new byte[0], Kind.UNKNOWN, 0);
 
-    /** An amount of time. With six digits all but months and years stay within SQLite's limits. */
+    /** Matches an amount of time. With six digits, every unit but months and years stays within SQLite's limits. */
     private static final Pattern AMOUNT = Pattern.compile("([+-]?\\d{1,6}) (second|minute|hour|day|month|year)s?");
 
     private static final int MAX_MONTHS = 12 * 10_000;
@@ -47,7 +47,7 @@ record CommonModifier(byte[] text, Kind kind, long amount) {
 
     static CommonModifier parse(byte[] text) {
         if (text.length > MAX_CHARS) {
-            return TOO_LONG; // not kept, as it may have megabytes
+            return TOO_LONG; // don't keep the text: it may be megabytes long
         }
         String word = new String(text, StandardCharsets.ISO_8859_1);
         return switch (word) {
@@ -81,7 +81,7 @@ record CommonModifier(byte[] text, Kind kind, long amount) {
         return new CommonModifier(text, Math.abs(months) > MAX_MONTHS ? Kind.UNKNOWN : Kind.PLUS_MONTHS, months);
     }
 
-    /** @return {@link CommonTime#UNKNOWN} when SQLite has to know */
+    /** Returns the modified time, or {@link CommonTime#UNKNOWN} if SQLite has to compute it. */
     long apply(long time) {
         long startOfDay = Math.floorDiv(time, CommonTime.DAY) * CommonTime.DAY;
         return switch (kind) {

@@ -1,14 +1,14 @@
 package io.lightraft.sql.function;
 
-/** Times in milliseconds since 1970, of the years 0 to 9999, as most people write them. */
+/** Parses the common time formats into milliseconds since 1970, for the years 0 to 9999. */
 final class CommonTime {
 
-    /** Stands for a text of which only SQLite knows whether it is a time. */
+    /** The result for a value that is not in a common format, and is left to SQLite. */
     static final long UNKNOWN = Long.MIN_VALUE;
 
     static final long DAY = 86_400_000;
 
-    /** 1 January of the year 0, and the end of 9999. */
+    /** The start of the year 0. {@link #LAST} is the end of 9999. */
     private static final long FIRST = -62_167_219_200_000L;
 
     private static final long LAST = 253_402_300_799_999L;
@@ -25,7 +25,10 @@ final class CommonTime {
         return time >= FIRST && time <= LAST;
     }
 
-    /** Reads {@code YYYY-MM-DD}, also with a time of day, up to milliseconds, and a Z. */
+    /**
+     * Parses {@code YYYY-MM-DD}, optionally with a time of day (down to milliseconds) and a Z, or returns {@link
+     * #UNKNOWN}.
+     */
     static long parse(byte[] text) {
         int end = text.length;
         if (end > DATE && text[end - 1] == 'Z') {
@@ -46,7 +49,7 @@ final class CommonTime {
         }
         year += century * 100;
         if (day > 28 && day > CivilDate.length(year, month)) {
-            return UNKNOWN; // SQLite takes 31 February for a day of March
+            return UNKNOWN; // SQLite treats 31 February as a day in March
         }
         long time = CivilDate.days(year, month, day) * DAY;
         return end == DATE ? time : plusTimeOfDay(time, text, end);
@@ -79,14 +82,14 @@ final class CommonTime {
         return date + ((hour * 60L + minute) * 60 + second) * 1000 + millis;
     }
 
-    /** Two digits; less than zero when they are none. */
+    /** Parses two digits. Returns a negative number if they are not digits. */
     private static int two(byte[] text, int at) {
         int tens = text[at] - '0';
         int ones = text[at + 1] - '0';
         return tens < 0 || tens > 9 || ones < 0 || ones > 9 ? NO_DIGITS : tens * 10 + ones;
     }
 
-    /** The time that is so many seconds after 1970 began. */
+    /** Converts seconds since 1970 to milliseconds, or returns {@link #UNKNOWN} if they are out of range. */
     static long ofSeconds(long seconds) {
         return seconds >= FIRST / 1000 && seconds <= LAST / 1000 ? seconds * 1000 : UNKNOWN;
     }

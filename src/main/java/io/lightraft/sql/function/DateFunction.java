@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of SQLite's date functions. The common forms are computed here, with its very answers, in a third of the time that
- * a second connection takes; what isn't common is left to that one.
+ * One of SQLite's date functions. Common calls are computed in Java, with exactly SQLite's results. The others go to
+ * SQLite on a second connection, which takes three times as long.
  */
 final class DateFunction extends OverridingFunction {
 
@@ -24,7 +24,7 @@ final class DateFunction extends OverridingFunction {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** The place of the time among the arguments; what follows it are modifiers. */
+        /** Returns the index of the time argument. The arguments after it are modifiers. */
         int timeAt() {
             return this == STRFTIME ? 1 : 0;
         }
@@ -34,7 +34,7 @@ final class DateFunction extends OverridingFunction {
 
     private static final int MAX_MODIFIERS = 8;
 
-    /** The beginning of 1970, in milliseconds since SQLite's days begin. */
+    /** The start of 1970, in milliseconds since Julian day 0. */
     private static final long JULIAN_EPOCH = 210_866_760_000_000L;
 
     private static final double JULIAN_END = 464_269_060_800_000.0;
@@ -49,8 +49,10 @@ final class DateFunction extends OverridingFunction {
     private final LongSupplier now;
 
     /**
-     * @param now in milliseconds since 1970
-     * @param uncommon answers what isn't answered here
+     * Creates a date function.
+     *
+     * @param now the current time in milliseconds since 1970
+     * @param uncommon computes the calls that this class doesn't handle
      */
     DateFunction(Kind kind, LongSupplier now, Body uncommon) {
         super(kind.sqlName(), uncommon);
@@ -92,7 +94,7 @@ final class DateFunction extends OverridingFunction {
     }
 
     private long ofText() throws SQLException {
-        byte[] given = value_blob(timeAt); // also of a blob, which SQLite takes for a text here
+        byte[] given = value_blob(timeAt); // also for a blob, which SQLite reads as text here
         if (given == null) {
             return CommonTime.UNKNOWN;
         }
@@ -107,7 +109,7 @@ final class DateFunction extends OverridingFunction {
         };
     }
 
-    /** Rounded as SQLite does. */
+    /** Converts fractional seconds to milliseconds, rounding as SQLite does. */
     private static long ofRealSeconds(double seconds) {
         double millis = seconds * 1000.0 + JULIAN_EPOCH;
         return millis >= 0 && millis < JULIAN_END ? (long) (millis + 0.5) - JULIAN_EPOCH : CommonTime.UNKNOWN;
@@ -143,7 +145,7 @@ final class DateFunction extends OverridingFunction {
         return true;
     }
 
-    /** Rows that follow on each other are often of one day. */
+    /** Formats a day. Caches the last result, because consecutive rows often have the same date. */
     private String date(long day) {
         if (day != lastDay) {
             text.begin(day * CommonTime.DAY);

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
 /**
- * SQLite's date functions, from a clock that is given and in the zone UTC: each node would answer in the zone of its
- * machine. {@link DateFunction} computes what is common; for the rest the built-in ones do, once 'now' is replaced and the
- * names of zones are left out. Used by the thread that uses the connection.
+ * SQLite's date functions, with a given clock and in UTC. Otherwise each node would use the time zone of its machine.
+ * {@link DateFunction} computes the common calls. The rest go to the built-in functions, with 'now' replaced and time
+ * zone modifiers removed. Used by the thread that uses the connection.
  */
 public final class DateFunctions implements AutoCloseable {
 
@@ -27,7 +27,9 @@ public final class DateFunctions implements AutoCloseable {
     private static final int ANY_COUNT = -1;
     private static final int MAX_MODIFIERS = 12;
 
-    /** The longest format, and what is looked at of other texts. A small heap has room for all that it can become. */
+    /**
+     * The maximum length of a format; other texts are cut to this length. The longest result then fits in a small heap.
+     */
     private static final int MAX_TEXT = 1 << 16;
 
     private static final DateTimeFormatter TO_MILLIS = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS");
@@ -42,8 +44,8 @@ public final class DateFunctions implements AutoCloseable {
     }
 
     /**
-     * Takes the place of none where the process's own zone is UTC, so that they keep their speed; elsewhere of calls that
-     * have modifiers.
+     * Installs the date functions on a reader. If the process's time zone is UTC, the faster built-in ones stay.
+     * Otherwise only calls with modifiers are replaced.
      */
     public static DateFunctions ofReader(SQLiteConnection reader) throws SQLException {
         DateFunctions dates = new DateFunctions(Rules.NEWEST);
@@ -55,7 +57,7 @@ public final class DateFunctions implements AutoCloseable {
         return dates;
     }
 
-    /** Takes the place of all of them. */
+    /** Replaces all date functions on a writer. */
     static DateFunctions ofWriter(SQLiteConnection writer, Rules rules) throws SQLException {
         DateFunctions dates = new DateFunctions(rules);
         dates.define(writer, ANY_COUNT);
@@ -72,13 +74,13 @@ public final class DateFunctions implements AutoCloseable {
         }
     }
 
-    /** What the functions answer from, until the next time. */
+    /** Sets the time that the functions use as 'now', until the next call. */
     public void use(long millis) {
         clockMillis = millis;
         now = null;
     }
 
-    /** The present time: {@code YYYY-MM-DD HH:MM:SS.SSS}. */
+    /** Returns the current time as {@code YYYY-MM-DD HH:MM:SS.SSS}. */
     String now() {
         if (now == null) {
             now = TO_MILLIS.format(Instant.ofEpochMilli(clockMillis).atOffset(ZoneOffset.UTC));
@@ -101,7 +103,7 @@ public final class DateFunctions implements AutoCloseable {
         }
         Object time = arguments.get(at);
         if (isOneOf(SUBSECONDS, time)) {
-            arguments.add(time); // in front of others it would keep 'auto' from being the first
+            arguments.add(time); // goes last, because 'auto' must be the first modifier
         }
         arguments.set(at, orNow(time));
         List<@Nullable Object> modifiers = arguments.subList(at + 1, arguments.size());
@@ -119,13 +121,13 @@ public final class DateFunctions implements AutoCloseable {
         return isOneOf(Set.of("now"), value) || isOneOf(SUBSECONDS, value) ? now() : cut(value);
     }
 
-    /** Whether SQLite takes a value for one of these. */
+    /** Whether SQLite would read a value as one of these words. */
     private static boolean isOneOf(Set<String> words, @Nullable Object value) {
         Object cut = cut(value);
         return cut instanceof String text && words.contains(text.toLowerCase(Locale.ROOT));
     }
 
-    /** What SQLite sees of a time or modifier: a blob is a text, which ends at the first NUL. */
+    /** Returns a time or modifier as SQLite sees it: a blob is read as text, and text ends at the first NUL. */
     private static @Nullable Object cut(@Nullable Object value) {
         if (value instanceof byte[] blob) {
             return cut(new String(blob, 0, Math.min(blob.length, MAX_TEXT), StandardCharsets.UTF_8));

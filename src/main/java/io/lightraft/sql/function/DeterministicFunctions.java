@@ -6,9 +6,9 @@ import java.sql.SQLException;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Takes the place of SQLite's functions that would answer differently on every node: they answer from the clock and the
- * seed in the entry's header. That reaches DEFAULTs, triggers, views and generated columns, with no SQL rewritten. The
- * cluster's time zone is UTC: 'localtime' and 'utc' change nothing.
+ * Replaces the SQLite functions that would return a different result on each node. The replacements use the clock and
+ * the seed in the entry's header. This covers DEFAULTs, triggers, views and generated columns without rewriting any
+ * SQL. The cluster's time zone is UTC, so 'localtime' and 'utc' change nothing.
  */
 public final class DeterministicFunctions implements AutoCloseable {
 
@@ -42,17 +42,17 @@ public final class DeterministicFunctions implements AutoCloseable {
                 writer, "current_time", 0, 0, arguments -> dates.now().substring(DATE_END + 1, SECONDS_END));
     }
 
-    /** What the functions answer from for the next statement. */
+    /** Sets the clock and the random seed for the next statement. */
     public void use(long clockMillis, long seed, int statementNumber) {
         dates.use(clockMillis);
-        // Each statement has its own numbers, so that none depends on whether another one was run again.
+        // Each statement gets its own sequence, so its numbers don't depend on whether another statement was rerun.
         long start = seed + statementNumber * SplitMix64.GAMMA;
-        // Until then the second number of one statement was the first of the next.
+        // Before version 4 of the rules, one statement's second number was the next statement's first.
         random = new SplitMix64(rules.areAtLeast(4) ? SplitMix64.mix(start) : start);
     }
 
     private byte[] randomBlob(OverridingFunction.Arguments arguments) throws SQLException {
-        // Until then a text counted as 1, whatever it said.
+        // Before version 4 of the rules, any text argument counted as 1.
         boolean counts = rules.areAtLeast(4) || arguments.get(0) instanceof Number;
         long bytes = counts ? Math.max(1, arguments.integer(0)) : 1;
         if (bytes > maxBlobBytes) {

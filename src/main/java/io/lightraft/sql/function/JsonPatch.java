@@ -9,21 +9,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * json_patch() for large documents, as RFC 7396 has it. SQLite looks through all labels of one object for each of the other;
- * here they are found by their hashes. What stays is written as it was, without spaces.
+ * json_patch() (RFC 7396) for large documents. SQLite scans all labels of one object for each label of the other; this
+ * class uses a hash map. Unchanged parts are written as they were, without whitespace.
  */
 final class JsonPatch {
 
-    /** Deeper ones are SQLite's affair. */
+    /** The maximum nesting depth. Deeper documents are left to SQLite. */
     private static final int MAX_DEPTH = 500;
 
     private static final String NULL = "null";
 
-    /** Labels as they are written, and values: texts, or objects of this kind. Both are null where one was removed. */
+    /**
+     * The members of a JSON object: labels as written, and values, each either JSON text or nested {@code Members}.
+     * Both are null for a member that was removed.
+     */
     private static final class Members {
         final List<@Nullable String> labels = new ArrayList<>();
         final List<@Nullable Object> values = new ArrayList<>();
-        /** Where a label stands, the first place first. */
+        /** The positions of each label, in ascending order. */
         final Map<String, Deque<Integer>> places = new HashMap<>();
 
         void add(String label, Object value) {
@@ -46,7 +49,10 @@ final class JsonPatch {
         this.text = text;
     }
 
-    /** Null for what is no JSON, or not as the RFC has it: SQLite takes more, and says what is wrong with the rest. */
+    /**
+     * Returns the patched document, or null if an argument is not strict JSON. The caller then asks SQLite, which
+     * accepts more, and reports the error for the rest.
+     */
     static @Nullable String apply(String target, String patch) {
         try {
             Object merged = merge(parse(target), parse(patch));
@@ -195,7 +201,7 @@ final class JsonPatch {
         return true;
     }
 
-    /** A number, or one of the three words. */
+    /** Parses a number, {@code true}, {@code false} or {@code null}. */
     private String word() throws NotSimple {
         int start = at;
         while (at < text.length() && "-+.eE0123456789truefalsn".indexOf(text.charAt(at)) >= 0) {
@@ -228,7 +234,7 @@ final class JsonPatch {
         }
     }
 
-    /** The label that is meant, whatever was escaped in it. */
+    /** Returns a label without its quotes, and with its escapes decoded. */
     private static String plain(String label) {
         if (label.indexOf('\\') < 0) {
             return label.substring(1, label.length() - 1);

@@ -9,12 +9,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pattern of LIKE or GLOB, for long ones: SQLite tries each wildcard against all that follows. Here the pieces between the
- * wildcards for any length are found one after the other, each at its first place, which is enough.
+ * A LIKE or GLOB matcher for long patterns, where SQLite's backtracking is too slow. It splits the pattern into pieces
+ * at each {@code %} or {@code *}, and finds the first occurrence of each piece in turn, which is enough.
  */
 final class LikePattern {
 
-    /** What matches one character. What stands for itself is in {@link Piece#literal} where all of a piece does. */
+    /**
+     * The part of a pattern that matches one character. A piece made only of letters also has {@link Piece#literal}.
+     */
     private sealed interface Item {
 
         record Letter(byte[] bytes) implements Item {
@@ -26,14 +28,18 @@ final class LikePattern {
 
         record Any() implements Item {}
 
-        /** What stands between brackets. */
+        /** A character class of GLOB, such as {@code [a-z]}. */
         record Range(byte[] pattern, int start) implements Item {}
 
-        /** Matches nothing: the pattern is cut off in the middle of something. */
+        /** Matches nothing: the pattern ends in the middle of an escape or a character class. */
         record Never() implements Item {}
     }
 
-    /** @param masks by character, a bit for each item that takes it; made when the character comes */
+    /**
+     * The part of a pattern between two wildcards that match any length.
+     *
+     * @param masks for each character, one bit per item that matches it; computed when the character is first seen
+     */
     private record Piece(List<Item> items, @Nullable TextSearch literal, Map<Integer, long[]> masks) {}
 
     private static final int MAX_MASKS = 2_000;
@@ -45,7 +51,11 @@ final class LikePattern {
         this.ignoresCase = ignoresCase;
     }
 
-    /** @param escape a character; 0 for none */
+    /**
+     * Parses a LIKE pattern.
+     *
+     * @param escape the escape character; 0 for none
+     */
     static LikePattern like(byte[] pattern, int escape) {
         LikePattern parsed = new LikePattern(true);
         List<Item> items = new ArrayList<>();
@@ -129,7 +139,7 @@ final class LikePattern {
         return start >= at && end(last, text, start, end) == end;
     }
 
-    /** The end of the first place where a piece stands; -1 if there is none. */
+    /** Returns the end of the first occurrence of a piece, or -1 if there is none. */
     private int find(Piece piece, byte[] text, int from, int end) {
         TextSearch literal = piece.literal();
         if (literal != null) {
@@ -140,13 +150,13 @@ final class LikePattern {
     }
 
     /**
-     * Follows all places at once where the piece may have begun, a bit for each, after Baeza-Yates and Gonnet. So it takes a
-     * sixty-fourth of the steps that a comparison at each place may take.
+     * Finds a piece with the bit-parallel algorithm of Baeza-Yates and Gonnet. It tracks all possible starts at once,
+     * one bit each, so the worst case takes 1/64 of the steps of comparing at every position.
      */
     private int findByBits(Piece piece, byte[] text, int from, int end) {
         int last = piece.items().size() - 1;
         long[] begun = new long[last / Long.SIZE + 1];
-        int used = 0; // words of it that have a bit
+        int used = 0; // the last word of begun that has a bit set
         for (int at = from; at < end; at = Utf8.next(text, at, end)) {
             long[] mask = mask(piece, Utf8.at(text, at, end));
             long carry = 1;
@@ -180,7 +190,7 @@ final class LikePattern {
         });
     }
 
-    /** The end of a piece that stands there; -1 if it doesn't. */
+    /** Returns the end of a piece if it matches at {@code at}, or -1 if it doesn't. */
     private int end(Piece piece, byte[] text, int at, int end) {
         TextSearch literal = piece.literal();
         if (literal != null) {
@@ -207,8 +217,8 @@ final class LikePattern {
     }
 
     /**
-     * The place behind the bracket that closes a range; -1 if none does. The first character may be such a bracket
-     * itself.
+     * Returns the position after the bracket that closes a character class, or -1 if there is none. A {@code ]} as the
+     * first character doesn't close it.
      */
     private static int endOfRange(byte[] pattern, int start, int end) {
         int at = start < end && pattern[start] == '^' ? start + 1 : start;
@@ -245,7 +255,7 @@ final class LikePattern {
         return found != inverted;
     }
 
-    /** SQLite takes a text to end at a NUL here. */
+    /** Returns the length up to the first NUL, where SQLite's LIKE and GLOB stop reading. */
     private static int length(byte[] text) {
         int length = 0;
         while (length < text.length && text[length] != 0) {

@@ -16,22 +16,22 @@ import org.sqlite.SQLiteConnection;
 import org.sqlite.core.DB;
 
 /**
- * Functions of texts that answer as SQLite's own, in a time that goes by the sum of the lengths and not by their product. A
- * call of SQLite's can't be interrupted, and takes hours with long texts; with short ones it takes a tenth of the time that
- * one of these takes. So they stand in only on a connection that has met long ones.
+ * Text functions that return the same results as SQLite's, but in linear rather than quadratic time. SQLite's own can't
+ * be interrupted and take hours on long texts. On short texts they are ten times faster, so these are installed only on
+ * a connection that has met long texts.
  */
 public final class LongTextFunctions extends Function {
 
-    /** The longest pattern of LIKE and GLOB, as SQLite has it. */
+    /** The maximum length of a LIKE or GLOB pattern, the same as SQLite's. */
     public static final int MAX_PATTERN = 50_000;
 
-    /** SQLite's words for a pattern that is too long. Nothing else tells this error from others. */
+    /** SQLite's message for a pattern that is too long. It is the only way to tell this error from others. */
     public static final String TOO_COMPLEX = "LIKE or GLOB pattern too complex";
 
     private static final int DETERMINISTIC_INNOCUOUS_UTF8 = 0x800 | 0x200000 | 1;
     private static final byte[] NO_BYTES = {};
 
-    /** What Java makes of bytes that are no UTF-8. */
+    /** The character that Java decodes invalid UTF-8 to. */
     private static final char REPLACED = '\uFFFD';
 
     private interface Body {
@@ -65,7 +65,7 @@ public final class LongTextFunctions extends Function {
         define(connection, "json_patch", 2, maxBytes, LongTextFunctions::jsonPatch);
     }
 
-    /** Replaces LIKE and GLOB. SQLite looks for no prefix in an index any more then. */
+    /** Replaces LIKE and GLOB. After that, SQLite no longer uses an index to search for a prefix. */
     public static void replaceLike(SQLiteConnection connection) throws SQLException {
         define(connection, "like", 2, 0, call -> call.like(false));
         define(connection, "like", 3, 0, call -> call.like(false));
@@ -91,7 +91,7 @@ public final class LongTextFunctions extends Function {
         }
     }
 
-    /** The text that SQLite makes of any value. Null for NULL. */
+    /** Returns an argument converted to text as SQLite does it, or null for NULL. */
     private byte @Nullable [] text(int i) throws SQLException {
         return switch (value_type(i)) {
             case 1, 2 -> value_text(i).getBytes(StandardCharsets.UTF_8);
@@ -130,7 +130,7 @@ public final class LongTextFunctions extends Function {
         answer(text, from, to);
     }
 
-    /** The characters of a text up to a NUL. */
+    /** Returns the distinct characters of a text, up to the first NUL. */
     private static Set<Integer> characters(byte[] text) {
         Set<Integer> characters = new HashSet<>();
         for (int at = 0; at < text.length && text[at] != 0; at = Utf8.next(text, at, text.length)) {
@@ -179,7 +179,7 @@ public final class LongTextFunctions extends Function {
             all.write(other, 0, other.length);
             done = at + needle.length;
             if (all.size() > maxBytes) {
-                result(new byte[maxBytes + 1]); // "string or blob too big", in SQLite's words and by its code
+                result(new byte[maxBytes + 1]); // makes SQLite itself fail with "string or blob too big"
                 return;
             }
         }
@@ -187,7 +187,7 @@ public final class LongTextFunctions extends Function {
         answer(all.toByteArray(), 0, all.size());
     }
 
-    /** Answers where the first text begins in the second, from a place on. */
+    /** Returns the position of the first argument in the second, searching from an optional start position. */
     private void charindex() throws SQLException {
         byte[] needle = text(0);
         byte[] text = text(1);
@@ -210,7 +210,7 @@ public final class LongTextFunctions extends Function {
         result(place);
     }
 
-    /** Answers the characters of the first text that are in the second. */
+    /** Returns those characters of the first argument that also occur in the second. */
     private void strfilter() throws SQLException {
         byte[] text = text(0);
         byte[] letters = text(1);
@@ -230,7 +230,7 @@ public final class LongTextFunctions extends Function {
         answer(kept.toByteArray(), 0, kept.size());
     }
 
-    /** Digits by pairs; between two pairs there may be characters of the second text. */
+    /** Decodes pairs of hexadecimal digits. Characters of the second argument may appear between pairs. */
     private void unhex() throws SQLException {
         byte[] text = text(0);
         byte[] letters = text(1);
@@ -262,7 +262,7 @@ public final class LongTextFunctions extends Function {
         boolean texts = value_type(0) == 3 && value_type(1) == 3;
         String patched = texts ? JsonPatch.apply(string(0), string(1)) : null;
         if (patched != null && patched.indexOf(REPLACED) >= 0) {
-            // Perhaps no UTF-8: byte by byte, then. What JSON itself is made of are single ones.
+            // The input may not be valid UTF-8, so patch it byte by byte. JSON's own syntax is all single bytes.
             patched = JsonPatch.apply(
                     new String(bytes(0), StandardCharsets.ISO_8859_1),
                     new String(bytes(1), StandardCharsets.ISO_8859_1));
@@ -313,7 +313,7 @@ public final class LongTextFunctions extends Function {
         return text;
     }
 
-    /** The pattern comes first. */
+    /** Implements like() and glob(), whose first argument is the pattern. */
     private void like(boolean glob) throws SQLException {
         byte[] pattern = text(0);
         if (pattern != null && pattern.length > MAX_PATTERN) {

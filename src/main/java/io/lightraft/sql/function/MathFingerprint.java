@@ -8,14 +8,15 @@ import java.util.stream.Collectors;
 import org.sqlite.SQLiteConnection;
 
 /**
- * A number for how this machine computes sin(), exp() and their like. They are the C library's, whose last digits depend
- * on the processor: with FMA or without, x86 or ARM. Replacing them would cost reads ten times the time.
+ * A fingerprint of how this machine computes sin(), exp() and similar functions. They come from the C library, and
+ * their last digits depend on the processor: with or without FMA, x86 or ARM. Replacing them would make reads ten times
+ * slower.
  */
 public final class MathFingerprint {
 
     /**
-     * What is computed. With x from 0 to 20 and u from 0 to 1, most results are between 0.5 and 1000: no digit gets
-     * lost.
+     * The calls to compute. With x from 0 to 20 and u from 0 to 1, most results are between 0.5 and 1000, so no digit
+     * is lost.
      */
     private static final List<String> CALLS = List.of(
             "acos(u)",
@@ -40,7 +41,9 @@ public final class MathFingerprint {
             "tan(x)",
             "tanh(u)");
 
-    /** One in a thousand differs between processors; with that many arguments none gets past. */
+    /**
+     * How many arguments to try. One result in a thousand differs between processors, so this many catch a difference.
+     */
     private static final int ARGUMENTS = 2_000;
 
     private static final String QUERY = """
@@ -49,14 +52,14 @@ public final class MathFingerprint {
             SELECT %s FROM v
             """.formatted(
                     ARGUMENTS,
-                    // The digits of a number between 0.5 and 1 are those of this integer.
+                    // Multiplying by 2^53 turns all the bits of a number between 0.5 and 1 into an integer.
                     CALLS.stream()
                             .map(call -> "sum(CAST(" + call + " * (1 << 53) AS INTEGER) % 1000003)")
                             .collect(Collectors.joining(", ")));
 
     private MathFingerprint() {}
 
-    /** @return 16 hexadecimal digits, equal on machines that give the same results. Takes some ten milliseconds. */
+    /** Returns 16 hexadecimal digits that are equal on machines with equal results. Takes tens of milliseconds. */
     public static String ofThisMachine() throws SQLException {
         try (SQLiteConnection plain = BuiltInFunctions.connect();
                 PreparedStatement query = ((java.sql.Connection) plain).prepareStatement(QUERY);
@@ -65,7 +68,7 @@ public final class MathFingerprint {
             for (int i = 1; i <= CALLS.size(); i++) {
                 hash = 31 * hash + sums.getLong(i);
             }
-            // So that a small difference is seen in all digits.
+            // Mix, so that a small difference changes all digits.
             return "%016x".formatted(SplitMix64.mix(hash));
         }
     }

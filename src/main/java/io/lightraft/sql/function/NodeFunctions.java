@@ -9,40 +9,42 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Replaces SQL functions that would differ between nodes or could end one. What differs between nodes fails in a write,
- * also within a trigger or a default, and tells a read the truth. What can end the process, or takes days, fails
- * everywhere: the driver adds such functions to SQLite. Used by the thread that uses the connection.
+ * Replaces SQL functions that would differ between nodes or could crash one. Functions that differ fail in a write,
+ * even inside a trigger or a default, and work normally in a read. Functions that can crash the process or run for
+ * days, which the driver adds to SQLite, always fail. Used by the thread that uses the connection.
  */
 public final class NodeFunctions {
 
-    /** And what to do instead. */
+    /** The functions that always fail, each with advice on what to use instead. */
     static final Map<String, String> UNAVAILABLE = Map.of(
             "load_extension", "compute the value in the client",
-            // It takes a pointer from whoever asks, and calls what it points to.
+            // It takes a pointer from the caller, and calls whatever that points to.
             "fts3_tokenizer", "name a tokenizer in CREATE VIRTUAL TABLE",
-            // These allocate what a number says, or read past the end of a text.
+            // These allocate as much memory as an argument says, or read past the end of a text.
             "replicate", "use replace(hex(zeroblob(n)), '00', x)",
             "padl", "use format('%10s', x)",
             "padr", "use format('%-10s', x)",
             "padc", "use format()",
             "rightstr", "use substr(x, -n)",
-            // These look at all values before for each one.
+            // These compare each value with all earlier ones.
             "mode", "use GROUP BY and count(*)",
             "lower_quartile", "use percentile(x, 25)",
             "upper_quartile", "use percentile(x, 75)");
 
-    /** They tell of the program that a node runs. Nodes of the release before put them into writes. */
+    /** Functions that describe the SQLite build of a node. Nodes of the previous release allow them in writes. */
     private static final List<String> OF_THE_RELEASE =
             List.of("sqlite_source_id", "fts5_source_id", "sqlite_compileoption_get", "sqlite_compileoption_used");
 
     private boolean reading;
 
-    /** Before the first statement, a write. */
+    /**
+     * Installs the functions on a writer, under the newest rules. Statements count as writes until {@link #reading}.
+     */
     public NodeFunctions(SQLiteConnection writer) throws SQLException {
         this(writer, Rules.NEWEST);
     }
 
-    /** Before the first statement, a write. */
+    /** Installs the functions on a writer. Statements count as writes until {@link #reading} says otherwise. */
     public NodeFunctions(SQLiteConnection writer, Rules rules) throws SQLException {
         onlyForReaders(writer, "sqlite_version", arguments -> writer.libversion());
         onlyForReaders(
@@ -51,7 +53,7 @@ public final class NodeFunctions {
             for (String name : OF_THE_RELEASE) {
                 onlyForReaders(writer, name, arguments -> builtIn(name, arguments));
             }
-            // What it gives begins with random bytes, by which only this connection knows it again.
+            // Its result starts with random bytes that only this connection recognizes.
             define(writer, "fts5_locale", arguments -> {
                 throw failure("fts5_locale() can't be part of a write or a transaction, as no tokenizer here goes by a"
                         + " locale; give the text alone");
@@ -59,7 +61,7 @@ public final class NodeFunctions {
         }
     }
 
-    /** Leaves those that only differ between nodes as they are. */
+    /** Installs the functions that a reader needs. Functions that merely differ between nodes stay as they are. */
     public static void replaceOnReader(SQLiteConnection reader) throws SQLException {
         replace(reader);
         TextFunctions.define(reader);
@@ -67,8 +69,8 @@ public final class NodeFunctions {
     }
 
     /**
-     * Replaces the functions that no connection may have. Before it reads the schema: a CHECK may have one, and SQLite takes
-     * none of the driver's there.
+     * Replaces the functions that no connection may have. Call this before the connection reads the schema: a CHECK
+     * constraint may use one of them, and SQLite doesn't accept the driver's versions there.
      */
     public static void replace(SQLiteConnection connection) throws SQLException {
         for (Map.Entry<String, String> function : UNAVAILABLE.entrySet()) {
@@ -78,7 +80,7 @@ public final class NodeFunctions {
         }
     }
 
-    /** Not as deterministic ones, so that SQLite takes none in an index or a generated column. */
+    /** Defines a function as non-deterministic, so that SQLite refuses it in an index or a generated column. */
     private static void define(SQLiteConnection connection, String name, OverridingFunction.Body body)
             throws SQLException {
         for (int arguments : arguments(name)) {
@@ -86,7 +88,10 @@ public final class NodeFunctions {
         }
     }
 
-    /** The numbers of arguments that SQLite's own take: it could never read a definition again that has another one. */
+    /**
+     * Returns the argument counts that the original function accepts. SQLite could never read back a definition that
+     * uses another count.
+     */
     private static int[] arguments(String name) {
         return switch (name) {
             case "sqlite_version", "total_changes", "sqlite_source_id", "fts5_source_id" -> new int[] {0};
@@ -114,7 +119,7 @@ public final class NodeFunctions {
         }
     }
 
-    /** Whether the statements that follow only read. */
+    /** Sets whether the following statements only read. */
     public void reading(boolean only) {
         reading = only;
     }

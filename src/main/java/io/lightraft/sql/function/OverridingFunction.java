@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
 import org.sqlite.SQLiteConnection;
 
-/** An SQL function written in Java, which keeps what it throws for its caller. */
+/** An SQL function written in Java. Whatever it throws is passed on to the caller as an SQL error. */
 public class OverridingFunction extends Function {
 
     public interface Body {
@@ -18,12 +18,12 @@ public class OverridingFunction extends Function {
         Object answer(Arguments arguments) throws SQLException;
     }
 
-    /** The arguments of one call, each taken from SQLite when it is asked for. */
+    /** The arguments of one call. Each is fetched from SQLite on demand. */
     public final class Arguments {
 
         private Arguments() {}
 
-        /** As Long, Double, String, byte[] or null. */
+        /** Returns an argument as a Long, Double, String, byte[] or null. */
         @Nullable
         Object get(int index) throws SQLException {
             return switch (value_type(index)) {
@@ -43,7 +43,7 @@ public class OverridingFunction extends Function {
             return Arrays.asList(all);
         }
 
-        /** What SQLite takes a value for where it wants a text: the digits of a number; null for NULL. */
+        /** Returns an argument converted to text as SQLite does it: the digits of a number, and null for NULL. */
         byte @Nullable [] text(int index) throws SQLException {
             return value_type(index) == NULL ? null : bytes(index);
         }
@@ -52,19 +52,23 @@ public class OverridingFunction extends Function {
             return value_double(index);
         }
 
-        /** What SQLite takes a value for where it wants an integer: 16 for '16 or so', 0 for NULL. */
+        /** Returns an argument converted to an integer as SQLite does it: 16 for '16 or so', and 0 for NULL. */
         long integer(int index) throws SQLException {
             return value_long(index);
         }
     }
 
-    /** Without it, schemas that index a date can't be opened. CURRENT_* and random() must not have it. */
+    /**
+     * SQLite's flag for a deterministic function. Without it, a schema that indexes a date can't be opened. CURRENT_*
+     * and random() must not have it.
+     */
     static final int DETERMINISTIC = 0x800;
 
     private static final int INNOCUOUS = 0x200000;
 
     /**
-     * SQLite's flag for UTF-8. Without it the driver's own functions, which are made for UTF-8, would go before ours.
+     * SQLite's flag for UTF-8. Without it the driver's own functions, which are registered for UTF-8, would win over
+     * ours.
      */
     private static final int UTF8 = 1;
 
@@ -86,7 +90,11 @@ public class OverridingFunction extends Function {
         this.body = body;
     }
 
-    /** @param arguments their number; -1 for any */
+    /**
+     * Defines a function on a connection.
+     *
+     * @param arguments the number of arguments; -1 for any number
+     */
     public static void define(SQLiteConnection connection, String name, int arguments, int flags, Body body)
             throws SQLException {
         new OverridingFunction(name, body).define(connection, arguments, flags);
@@ -96,7 +104,7 @@ public class OverridingFunction extends Function {
         Function.create(connection, name, this, count, flags | INNOCUOUS | UTF8);
     }
 
-    /** Whether a statement failed by a failure of this node, though SQLite can't know that. */
+    /** Whether a statement failed because a function hit a fault of this node. To SQLite that is an ordinary error. */
     public static boolean isFault(SQLException e) {
         return SqlErrors.message(e).startsWith(FAULT);
     }
@@ -110,13 +118,13 @@ public class OverridingFunction extends Function {
         } catch (SQLException e) {
             error(SqlErrors.isResult(e) ? SqlErrors.message(e) : FAULT + e);
         } catch (RuntimeException e) {
-            error(name + "() can't take this value"); // nor can it on any other node
+            error(name + "() can't take this value"); // fails the same way on every node
         } catch (Throwable e) {
             error(FAULT + e);
         }
     }
 
-    /** Answers in a shorter way, where a function knows one for these arguments, and tells whether it did. */
+    /** Sets the result through a fast path, if the function has one for these arguments. Returns whether it did. */
     boolean answered() throws SQLException {
         return false;
     }

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Functions that answer as in SQLite 3.54, where 3.55 answers differently. They are used as long as nodes of the release
- * before, which has 3.54, may apply the same entries.
+ * Functions that behave as in SQLite 3.54, where 3.55 behaves differently. They are used as long as nodes of the
+ * previous release, which has 3.54, may apply the same entries.
  */
 final class PreviousSqliteFunctions {
 
@@ -18,7 +18,11 @@ final class PreviousSqliteFunctions {
         this.builtIn = builtIn;
     }
 
-    /** @param builtIn of SQLite 3.55; closed by whoever made them */
+    /**
+     * Installs the functions on a writer.
+     *
+     * @param builtIn the functions of SQLite 3.55; the caller closes them
+     */
     static void define(SQLiteConnection writer, BuiltInFunctions builtIn) throws SQLException {
         PreviousSqliteFunctions functions = new PreviousSqliteFunctions(builtIn);
         for (String name : List.of("cot", "coth")) {
@@ -38,17 +42,17 @@ final class PreviousSqliteFunctions {
         }
     }
 
-    /** One divided by zero was infinite, and is NULL now. */
+    /** cot() and coth(): in 3.54 they are infinite at zero, in 3.55 they are NULL. */
     private @Nullable Object quotient(String name, OverridingFunction.Arguments given) throws SQLException {
         return given.get(0) != null && given.real(0) == 0 ? 1 / given.real(0) : builtIn.call(name, given.all());
     }
 
-    /** Too large an integer lost its first digits, and becomes a real now. */
+    /** square(): in 3.54 a large integer overflows, in 3.55 it becomes a real. */
     private @Nullable Object square(OverridingFunction.Arguments given) throws SQLException {
         return given.get(0) instanceof Long number ? (Long) (number * number) : builtIn.call("square", given.all());
     }
 
-    /** The base had to be more than 1, and a text was a number if it began with one. */
+    /** log(): in 3.54 the base must be greater than 1, and a text that starts with a number counts as that number. */
     private @Nullable Object log(OverridingFunction.Arguments given) throws SQLException {
         return builtIn.call("ln", Collections.singletonList(given.get(0))) instanceof Double ofBase
                         && ofBase > 0
@@ -58,7 +62,7 @@ final class PreviousSqliteFunctions {
                 : null;
     }
 
-    /** A part of an empty blob was NULL. */
+    /** substr(): in 3.54 it returns NULL for an empty blob. */
     private @Nullable Object substring(String name, OverridingFunction.Arguments given) throws SQLException {
         return given.get(0) instanceof byte[] blob && blob.length == 0 ? null : builtIn.call(name, given.all());
     }

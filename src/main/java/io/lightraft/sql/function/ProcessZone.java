@@ -7,12 +7,15 @@ import java.sql.SQLException;
 import org.sqlite.SQLiteConnection;
 
 /**
- * The time zone that SQLite gets from the C library: by the variable TZ, or else the machine's. Java's own, which
- * {@code -Duser.timezone} sets, doesn't matter there.
+ * The time zone that SQLite gets from the C library: the one in the TZ variable, or else the machine's. Java's own
+ * zone, set by {@code -Duser.timezone}, has no effect on it.
  */
 final class ProcessZone {
 
-    /** No zone differs from UTC for less than a week, so this looks at each from 1970 to 2037, which SQLite knows. */
+    /**
+     * Checks whether local time ever differs from UTC. No zone differs for less than a week, so it tests each week from
+     * 1970 to 2037, the years that SQLite knows.
+     */
     private static final String DIFFERS = """
             WITH RECURSIVE week(at) AS (VALUES(0) UNION ALL SELECT at + 604800 FROM week WHERE at < 2145916800)
             SELECT EXISTS(SELECT 1 FROM week WHERE unixepoch(at, 'unixepoch', 'localtime') <> at)
@@ -34,7 +37,7 @@ final class ProcessZone {
                 ResultSet row = query.executeQuery()) {
             return !row.getBoolean(1);
         } catch (SQLException e) {
-            return false; // then its functions are replaced, which is slower and always right
+            return false; // then the date functions are replaced, which is slower but always right
         }
     }
 }

@@ -8,14 +8,18 @@ import org.sqlite.core.DB;
 import org.sqlite.core.NativeDB;
 
 /**
- * Answers a call with a text of any bytes. SQLite takes them all, and old programs have put texts into databases that are
- * no UTF-8; the driver passes bytes on as well, but from others it only takes strings.
+ * Returns text with arbitrary bytes from an SQL function. SQLite accepts any bytes, and old programs have stored text
+ * that is not UTF-8. The driver can pass bytes internally, but its public API takes only strings.
  */
 final class RawText {
 
     private RawText() {}
 
-    /** @throws SQLException where the driver is closed to others, as in a module of its own */
+    /**
+     * Sets the result of a call to a text with these bytes.
+     *
+     * @throws SQLException if reflection can't reach the driver, for example because it is in its own module
+     */
     static void answer(Function call, DB database, byte[] text) throws SQLException {
         try {
             Field context = Function.class.getDeclaredField("context");

@@ -1,12 +1,13 @@
 package io.lightraft.sql.function;
 
 /**
- * Random numbers that are the same on every node for ever: Steele, Lea and Flood, "Fast splittable pseudorandom number
- * generators" (2014). java.util.SplittableRandom gives the same today, but promises none.
+ * A random number generator whose output is the same on every node and in every release: Steele, Lea and Flood, "Fast
+ * splittable pseudorandom number generators" (2014). java.util.SplittableRandom gives the same numbers today, but
+ * doesn't guarantee it.
  */
 final class SplitMix64 {
 
-    /** The golden ratio, odd. */
+    /** 2^64 divided by the golden ratio, an odd number. */
     static final long GAMMA = 0x9E3779B97F4A7C15L;
 
     private long state;
@@ -20,7 +21,7 @@ final class SplitMix64 {
         return mix(state);
     }
 
-    /** Each number fills eight bytes, its lowest first. */
+    /** Fills an array with random bytes, eight from each number, lowest byte first. */
     void nextBytes(byte[] bytes) {
         long number = 0;
         for (int i = 0; i < bytes.length; i++) {
@@ -29,7 +30,7 @@ final class SplitMix64 {
         }
     }
 
-    /** Spreads what distinguishes two numbers over all bits. */
+    /** Scrambles a number, so that a small change in the input affects all bits of the output. */
     static long mix(long number) {
         long mixed = (number ^ number >>> 30) * 0xBF58476D1CE4E5B9L;
         mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;

@@ -5,13 +5,13 @@ import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Limits the work of an entry by counting SQLite's instructions, which are the same on every node, while seconds are not.
- * Statements are counted from their first step on, each freshly prepared, so that neither a schema that has to be read
- * again nor an earlier execution shifts the count.
+ * Limits the work of an entry by counting SQLite's instructions, which are the same on every node, unlike seconds. Each
+ * statement is freshly prepared and counted from its first step, so neither rereading the schema nor an earlier
+ * execution shifts the count.
  *
- * <p>Virtual tables keep statements prepared. What these have done before can add a {@link #STRIDE} each, and never takes
- * one away. So an entry that was not too much is not too much on any node; one that was is counted once more, behind a
- * fresh start ({@code EntryRunner.Work.recounted}).
+ * <p>Virtual tables keep statements prepared. The earlier work of each can add one {@link #STRIDE} to the count, but
+ * never subtracts one. So an entry that stays within the budget does so on every node. An entry that exceeds it is
+ * counted again from a fresh start ({@code EntryRunner.Work.recounted}).
  */
 public final class StepBudget extends ProgressHandler {
 
@@ -32,7 +32,11 @@ public final class StepBudget extends ProgressHandler {
         counting = false;
     }
 
-    /** @param on whether what runs from now on is the entry's */
+    /**
+     * Turns counting on or off.
+     *
+     * @param on whether what runs from now on is part of the entry
+     */
     public void count(boolean on) {
         counting = on;
     }

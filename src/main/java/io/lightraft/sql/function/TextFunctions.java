@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Functions that the driver adds to SQLite, and that ask the process's locale what a letter is: {@code ë} is one in some.
- * Here A to Z are, as they are wherever the locale has UTF-8.
+ * Replaces the driver's functions that depend on the process's locale for what a letter is: {@code ë} is one in some
+ * locales. Here only A to Z are letters, as in every UTF-8 locale.
  */
 final class TextFunctions {
 
     private static final int SOUNDEX_LENGTH = 4;
 
-    /** The sounds of A to Z: letters with the same number sound alike, and 0 is not heard. */
+    /** The Soundex codes of A to Z: letters with the same digit sound alike, and 0 is silent. */
     private static final String SOUNDS = "01230120022455012623010202";
 
     private TextFunctions() {}
@@ -24,7 +24,7 @@ final class TextFunctions {
                 connection, "difference", 2, 0, arguments -> difference(arguments.text(0), arguments.text(1)));
     }
 
-    /** Each word with a capital, and small letters behind it. */
+    /** Capitalizes the first letter of each word, and lowercases the rest. */
     private static @Nullable String proper(byte @Nullable [] text) {
         if (text == null) {
             return null;
@@ -43,7 +43,7 @@ final class TextFunctions {
         return new String(text, 0, end, StandardCharsets.UTF_8);
     }
 
-    /** Counts the places in which the sounds of two texts are the same, 0 to 4. */
+    /** Counts the positions at which the Soundex codes of two texts agree, 0 to 4. */
     private static @Nullable Integer difference(byte @Nullable [] one, byte @Nullable [] other) {
         if (one == null || other == null) {
             return null;
@@ -67,7 +67,7 @@ final class TextFunctions {
         }
         StringBuilder soundex = new StringBuilder().append((char) (text[at] & ~0x20));
         for (; at < text.length && text[at] != 0 && soundex.length() < SOUNDEX_LENGTH; at++) {
-            byte letter = (byte) (text[at] & 0x7F); // as the original looks at bytes of UTF-8
+            byte letter = (byte) (text[at] & 0x7F); // the original masks UTF-8 bytes like this
             char sound = isLetter(letter) ? SOUNDS.charAt((letter | 0x20) - 'a') : '0';
             if (sound != '0') {
                 soundex.append(sound);

@@ -3,17 +3,21 @@ package io.lightraft.sql.function;
 import java.util.Arrays;
 
 /**
- * Finds a text within others in a time that goes by their lengths alone, after Knuth, Morris and Pratt. SQLite compares anew
- * at each place: with a text of a megabyte and a needle of 40 KB that can take minutes.
+ * Finds a text within others in linear time, with the Knuth-Morris-Pratt algorithm. SQLite starts comparing again at
+ * each position, which can take minutes with a 1 MB text and a 40 KB needle.
  */
 final class TextSearch {
 
     private final byte[] needle;
     private final boolean ignoresCase;
-    /** How much of the needle is still matched after so much of it was, and the next byte wasn't. */
+    /** For each number of matched bytes, how many still match if the next byte doesn't. */
     private final int[] fallback;
 
-    /** @param ignoresCase of ASCII letters, as LIKE does */
+    /**
+     * Prepares the search for a needle.
+     *
+     * @param ignoresCase whether to ignore the case of ASCII letters, as LIKE does
+     */
     TextSearch(byte[] needle, boolean ignoresCase) {
         this.needle = needle;
         this.ignoresCase = ignoresCase;
@@ -32,7 +36,7 @@ final class TextSearch {
         return needle.length;
     }
 
-    /** Where the text first occurs within the given bounds; -1 if it doesn't. */
+    /** Returns where the needle first occurs within the given bounds, or -1 if it doesn't. */
     int find(byte[] text, int from, int end) {
         if (needle.length == 0) {
             return from;

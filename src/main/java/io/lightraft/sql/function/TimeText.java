@@ -2,13 +2,13 @@ package io.lightraft.sql.function;
 
 import java.nio.charset.StandardCharsets;
 
-/** Writes times as date functions do. Used again for each: making such objects takes longer than writing. */
+/** Formats times as the date functions do. An instance is reused, because creating one takes longer than formatting. */
 final class TimeText {
 
-    /** Longer ones are rare. */
+    /** The longest format that is handled here. Longer ones are rare. */
     static final int MAX_FORMAT = 50;
 
-    /** Each character of a format gives at most as many. */
+    /** The most characters that one character of a format can produce. */
     private static final int MAX_EACH = 10;
 
     private final byte[] text = new byte[MAX_FORMAT * MAX_EACH];
@@ -17,7 +17,7 @@ final class TimeText {
     private int date;
     private int millis;
 
-    /** Begins a text about another time. */
+    /** Clears the text, and sets the time to format. */
     void begin(long time) {
         end = 0;
         days = (int) Math.floorDiv(time, CommonTime.DAY);
@@ -79,13 +79,13 @@ final class TimeText {
         putTimeOfDay();
     }
 
-    /** @return false for a format with something that only SQLite knows */
+    /** Formats the time like strftime(). Returns false if the format has to be left to SQLite. */
     boolean put(byte[] format) {
         if (format.length > MAX_FORMAT) {
             return false;
         }
         for (int i = 0; i < format.length; i++) {
-            if (format[i] <= 0) { // not ASCII, or the end for SQLite
+            if (format[i] <= 0) { // not ASCII, or a NUL, where SQLite stops
                 return false;
             }
             if (format[i] != '%') {
@@ -115,7 +115,7 @@ final class TimeText {
             }
             case 'j' -> putThree(dayOfYear() + 1);
             case 'w' -> put((char) ('0' + weekday()));
-            // The days before the first Monday are of week 0.
+            // The days before the first Monday are in week 0.
             case 'W' -> putTwo((dayOfYear() + 7 - (weekday() + 6) % 7) / 7);
             case 's' -> putSeconds();
             case '%' -> put('%');

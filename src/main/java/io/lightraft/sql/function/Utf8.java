@@ -1,11 +1,11 @@
 package io.lightraft.sql.function;
 
-/** Steps through the characters of a text as SQLite has it. */
+/** Steps through the characters of UTF-8 text the way SQLite does. */
 final class Utf8 {
 
     private Utf8() {}
 
-    /** The character that begins there. */
+    /** Returns the code point of the character that starts at {@code at}. */
     static int at(byte[] text, int at, int end) {
         int first = text[at] & 0xFF;
         if (first < 0xC0) {
@@ -18,7 +18,7 @@ final class Utf8 {
         return c;
     }
 
-    /** The place behind the character that begins there. */
+    /** Returns the position after the character that starts at {@code at}. */
     static int next(byte[] text, int at, int end) {
         int next = at + 1;
         while (next < end && isInside(text[next]) && (text[at] & 0xFF) >= 0xC0) {
@@ -27,7 +27,7 @@ final class Utf8 {
         return Math.min(next, end);
     }
 
-    /** The place where the character begins that ends there. */
+    /** Returns the start of the character that ends at {@code end}. */
     static int before(byte[] text, int end) {
         int start = end - 1;
         while (start > 0 && isInside(text[start])) {

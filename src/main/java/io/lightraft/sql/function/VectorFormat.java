@@ -4,15 +4,15 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * How libSQL keeps a vector as a blob: the numbers, the lowest byte first, and behind them what is needed to read them.
- * Each is told by its number in the last byte; a blob of even length is {@link #FLOAT32}.
+ * The formats in which libSQL stores a vector as a blob: the numbers in little-endian order, then a trailer needed to
+ * read them. The last byte identifies the format, except that a blob of even length is {@link #FLOAT32}.
  */
 enum VectorFormat {
     FLOAT32(1, Float.BYTES),
     FLOAT64(2, Double.BYTES),
-    /** One bit a number, for its sign. */
+    /** One bit per number, for its sign. */
     FLOAT1BIT(3, 0),
-    /** One byte a number, which counts steps of equal size from the smallest number on. */
+    /** One byte per number, which counts equal steps up from the smallest number. */
     FLOAT8(4, 1),
     FLOAT16(5, Short.BYTES),
     /** The upper half of each float. */
@@ -21,8 +21,8 @@ enum VectorFormat {
     static final int MAX_NUMBERS = 1 << 16;
 
     /**
-     * The two floats behind the numbers of {@link #FLOAT8}. A byte of nothing follows, one that counts what fills up,
-     * and the format.
+     * The size of the two floats that follow the numbers of {@link #FLOAT8}. After them come a zero byte, the count of
+     * padding bytes, and the format byte.
      */
     private static final int STEP_BYTES = 2 * Float.BYTES;
 
@@ -46,7 +46,11 @@ enum VectorFormat {
         return (byte) number();
     }
 
-    /** @throws IllegalArgumentException for a blob that is none */
+    /**
+     * Returns the format of a blob.
+     *
+     * @throws IllegalArgumentException if the blob is not a vector
+     */
     static VectorFormat of(byte[] blob) {
         if (blob.length % 2 == 0) {
             return FLOAT32;
@@ -113,7 +117,11 @@ enum VectorFormat {
         return blob.put(last()).array();
     }
 
-    /** @throws IllegalArgumentException when its length doesn't fit this format */
+    /**
+     * Decodes the numbers of a blob.
+     *
+     * @throws IllegalArgumentException if the blob's length doesn't fit this format
+     */
     double[] read(byte[] blob) {
         int end = blob.length % 2 == 0 ? blob.length : blob.length - 1;
         int length = switch (this) {
@@ -142,7 +150,7 @@ enum VectorFormat {
         return vector;
     }
 
-    /** Before there is an array for them. */
+    /** Returns the length of a vector, or throws if it is too large. Call this before allocating the array. */
     static int checked(int length) {
         if (length > MAX_NUMBERS) {
             throw new IllegalArgumentException("vector: max size exceeded: " + length + " > " + MAX_NUMBERS);
@@ -154,12 +162,12 @@ enum VectorFormat {
         return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** The next place where a float may stand. */
+    /** Rounds an offset up to a multiple of the size of a float. */
     private static int aligned(int bytes) {
         return (bytes + Float.BYTES - 1) / Float.BYTES * Float.BYTES;
     }
 
-    /** Rounded as usual, to the nearest that has ten binary digits. */
+    /** Converts a float to half precision, rounding to the nearest value with a 10-bit mantissa. */
     private static short half(float number) {
         int sign = Float.floatToRawIntBits(number) >>> Short.SIZE & 0x8000;
         float size = Math.abs(number);
@@ -171,8 +179,7 @@ enum VectorFormat {
             return (short) (sign | HALF_INFINITY);
         }
         int digits = (int) Math.rint(Math.scalb((double) size, HALF_DIGITS - exponent));
-        // The first digit of a normal number is not kept: it adds one to the exponent, as does one that rounding
-        // brings.
+        // The leading bit of a normal number is implicit: it adds one to the exponent, as does a carry from rounding.
         return (short) (sign | (exponent + HALF_BIAS << HALF_DIGITS) + digits);
     }
 

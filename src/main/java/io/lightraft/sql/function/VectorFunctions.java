@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
 /**
- * libSQL's functions on vectors, with its formats, answers and errors: {@code vector32('[1, 2, 3]')},
- * {@code vector_distance_cos(a, b)}. Its vector indexes are a part of its SQLite and have no counterpart here. Confined to
+ * libSQL's vector functions, with the same formats, results and errors: {@code vector32('[1, 2, 3]')}, {@code
+ * vector_distance_cos(a, b)}. Its vector indexes are built into its fork of SQLite and don't exist here. Confined to
  * the thread that uses the connection.
  */
 public final class VectorFunctions {
@@ -40,7 +40,7 @@ public final class VectorFunctions {
 
     private record Vector(VectorFormat format, double[] numbers) {}
 
-    /** The text that was read last: in a search it is the same for every row. */
+    /** The text that was parsed last. In a search it is the same for every row. */
     private @Nullable String knownText;
 
     private Vector known = new Vector(VectorFormat.FLOAT32, new double[0]);
@@ -73,7 +73,11 @@ public final class VectorFunctions {
         });
     }
 
-    /** @param wanted by which the numbers of a text are as exact as they are given, or rounded to floats */
+    /**
+     * Reads a vector from a blob or a text.
+     *
+     * @param wanted the target format; the numbers of a text are rounded to floats unless it is FLOAT64
+     */
     private Vector vector(@Nullable Object value, VectorFormat wanted) throws SQLException {
         if (value instanceof byte[] blob) {
             VectorFormat format = VectorFormat.of(blob);
@@ -109,7 +113,7 @@ public final class VectorFunctions {
                 ? new String[0]
                 : list.substring(1, end < 0 ? list.length() : end).split(",", -1);
         double[] vector = new double[VectorFormat.checked(numbers.length)];
-        // One behind which nothing follows is not looked at.
+        // If the closing bracket is missing, the last number is not checked.
         for (int i = 0; i < (end < 0 ? numbers.length - 1 : numbers.length); i++) {
             if (!NUMBER.matcher(numbers[i]).matches()) {
                 throw new IllegalArgumentException("vector: invalid float at position " + i + ": '" + numbers[i] + "'");
@@ -189,7 +193,7 @@ public final class VectorFunctions {
         return 1 - product / Math.sqrt(ofA * ofB);
     }
 
-    /** The cosine distance, computed in floats, whose last digits are libSQL's as well. */
+    /** Computes the cosine distance in floats, so that the last digits match libSQL's. */
     private static float floatAngle(double[] a, double[] b) {
         float product = 0;
         float ofA = 0;

@@ -1,11 +1,11 @@
 /**
- * SQLite's functions, made to give the same on every node, and to take no more than a write may.
+ * SQLite's functions, made to return the same result on every node and to stay within the limits of a write.
  *
- * <p>{@code EveryFunctionTests} has a list of all that there are. Most of them depend on their arguments alone, and stay as
- * they are. {@link io.lightraft.sql.function.DeterministicFunctions} takes the place of those that ask the clock, the time
- * zone, the locale or chance. {@link io.lightraft.sql.function.NodeFunctions} refuses in writes what tells of the node, and
- * everywhere what can end the process. The mathematics of the processor can't be replaced at a bearable price:
- * {@link io.lightraft.sql.function.MathFingerprint} lets nodes notice that theirs differ.
+ * <p>{@code EveryFunctionTests} lists all functions. Most depend only on their arguments, and stay as they are. {@link
+ * io.lightraft.sql.function.DeterministicFunctions} replaces those that use the clock, the time zone, the locale or
+ * randomness. {@link io.lightraft.sql.function.NodeFunctions} refuses functions that describe the node in writes, and
+ * functions that can crash the process everywhere. Replacing the processor's floating-point math would be too slow, so
+ * {@link io.lightraft.sql.function.MathFingerprint} lets nodes notice when theirs differs.
  */
 @NullMarked
 package io.lightraft.sql.function;

@@ -11,8 +11,8 @@ import org.springframework.core.NestedExceptionUtils;
 import org.sqlite.SQLiteErrorCode;
 
 /**
- * Chooses the exception when an entry could not be applied for a reason of this node's. A failure of the disk or of the
- * file stops the node. All else, as a heap that is too small, leaves the node as it was, but for that entry.
+ * Chooses the exception to throw when an entry fails for a reason local to this node. A failure of the disk or the file
+ * stops the node. Anything else, such as too small a heap, fails only that entry and leaves the node as it was.
  */
 final class ApplyFailures {
 
@@ -31,7 +31,11 @@ final class ApplyFailures {
 
     private ApplyFailures() {}
 
-    /** @param index of the entry that was being applied */
+    /**
+     * Returns the exception to throw for a failure.
+     *
+     * @param index the index of the entry that was being applied
+     */
     static RuntimeException of(Throwable failure, long index, Path file) {
         if (failure instanceof NodeFault || failure instanceof UnappliableEntryException) {
             return (RuntimeException) failure;
@@ -52,7 +56,10 @@ final class ApplyFailures {
                 && OF_DISK.stream().anyMatch(kind -> code >= 0 && (code & 0xFF) == kind.code);
     }
 
-    /** Nobody is told to remove a node's data: where all nodes end at one entry, these are all that is left. */
+    /**
+     * Returns advice for the operator. It never says to delete the node's data: if all nodes stop at the same entry,
+     * their data is all that is left.
+     */
     private static String advice(SQLException e) {
         return SqlErrors.isDamagedFile(e)
                 ? "The file is damaged, which only a disk or another program does: look at the disk, then start this node"

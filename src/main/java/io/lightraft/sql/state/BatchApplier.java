@@ -20,10 +20,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies entries in batches of one transaction, with the applied index written in the same transaction. Where batches
- * begin and end never shows in a result: entries whose outcome would depend on it (deferred keys are checked at COMMIT)
- * get a transaction of their own, and a batch whose transaction was lost to one entry's failure is done again one entry
- * at a time. Confined to the apply worker.
+ * Applies entries in batches, one transaction per batch, and writes the applied index in the same transaction. Batch
+ * boundaries never affect a result. An entry whose outcome would depend on them (deferred keys are checked at COMMIT)
+ * gets its own transaction. If one entry's failure rolls back the transaction, the batch is redone one entry at a time.
+ * Confined to the apply worker.
  */
 final class BatchApplier {
 
@@ -43,21 +43,21 @@ final class BatchApplier {
         entries = new EntryRunner(database);
     }
 
-    /** Asked when the disk is full; without one that is a failure. */
+    /** Sets the waiter to call when the disk is full. Without one, a full disk is a failure. */
     void onFullDisk(DiskSpaceWaiter waiter) {
         diskSpaceWaiter = waiter;
     }
 
-    /** The index of the entry that was begun last. */
+    /** Returns the index of the entry that was started last. */
     long applying() {
         return applying;
     }
 
     /**
-     * Applies a batch, within the gate.
+     * Applies a batch. The caller must hold the write gate.
      *
-     * @param results gets those of all that is committed, also when a later entry fails; null for entries without a command, as
-     *     the api has it
+     * @param results receives the results of every committed entry, even if a later entry fails; null for an entry
+     *     without a command, as the API specifies
      */
     void applyAll(List<CommittedEntry> batch, List<List<StatementResult>> results) throws SQLException {
         List<Work> together = new ArrayList<>();
@@ -85,13 +85,16 @@ final class BatchApplier {
         writeAheadLog.afterBatch(database.writer());
     }
 
-    /** Applies an entry as a write that failed, with its key and its place in the running hash. On disk when it returns. */
+    /**
+     * Applies an entry as a failed write, which still records its idempotency key and counts in the running hash. The
+     * result is on disk when this returns.
+     */
     List<StatementResult> fail(CommittedEntry entry) throws SQLException {
         Work work = entries.givenUp(entry);
         database.writer().execute("PRAGMA synchronous = FULL");
         List<List<StatementResult>> results = new ArrayList<>(1);
         apply(List.of(work), results);
-        database.reopen(); // with the usual setting, and what is refused from now on
+        database.reopen(); // restores the usual setting, and reads the newly refused statements
         gate.nextGeneration();
         return results.get(0);
     }
@@ -105,7 +108,7 @@ final class BatchApplier {
         if (database.writer().isWorn()) {
             database.reopen();
         } else if (work.recounted().get()) {
-            database.readSchemaAnew(); // ends what virtual tables keep prepared
+            database.readSchemaAnew(); // drops the statements that virtual tables keep prepared
         }
         database.writer().settings().use(settings(work));
         database.writer().begin();
@@ -146,7 +149,7 @@ final class BatchApplier {
         }
         List<List<StatementResult>> done = transactionWithRetries(batch);
         while (done == null && batch.size() == 1) {
-            done = transactionWithRetries(batch); // once more, with what was lost as its result
+            done = transactionWithRetries(batch); // again; the statement that lost it now just fails
         }
         if (done != null) {
             results.addAll(done);
@@ -157,7 +160,10 @@ final class BatchApplier {
         }
     }
 
-    /** Null when one of the entries took the transaction with it, or COMMIT refused it; nothing has changed then. */
+    /**
+     * Applies a batch in one transaction. Returns null, with nothing changed, if an entry rolled the transaction back
+     * or COMMIT refused it.
+     */
     private @Nullable List<List<StatementResult>> transaction(List<Work> batch) throws SQLException {
         Work first = batch.get(0);
         if (first.command() instanceof Command.Load load && first.refused().isEmpty()) {
@@ -173,7 +179,7 @@ final class BatchApplier {
                 CommandExecutor.CommandOutcome outcome = entries.execute(work, next);
                 if (outcome != null && outcome.is(Replay.CONFLICT)) {
                     database.writer().rollback();
-                    begin(work); // such an entry is always alone
+                    begin(work); // such an entry is always alone in its batch
                 }
                 if (work.parts() != null) {
                     CommandParts.remove(database.writer(), work.parts());
@@ -206,7 +212,7 @@ final class BatchApplier {
         return done;
     }
 
-    /** Puts a whole database in the place of this one; null when it was refused, as from {@link #transaction}. */
+    /** Replaces the whole database with a loaded one. Like {@link #transaction}, returns null if it was refused. */
     private @Nullable List<List<StatementResult>> load(Work work, Command.Load load) throws SQLException {
         applying = work.entry().index();
         List<StatementResult> done = List.of(StatementResult.NOTHING);
@@ -223,8 +229,8 @@ final class BatchApplier {
     }
 
     /**
-     * One transaction, begun anew until there is room on the disk for it, and no other program holds a lock on the file:
-     * neither is ever an entry's result.
+     * Runs {@link #transaction}, and retries while the disk is full or another program has the file locked. Neither may
+     * ever become an entry's result.
      */
     private @Nullable List<List<StatementResult>> transactionWithRetries(List<Work> batch) throws SQLException {
         DiskSpaceWaiter waiter = diskSpaceWaiter;
@@ -239,19 +245,19 @@ final class BatchApplier {
                         throw e;
                     }
                     waits = waiter.awaitDiskSpace(impediment(locked), !waits);
-                    if (!waits) { // the node stops
+                    if (!waits) { // the node is stopping
                         throw e;
                     }
                 }
             }
         } finally {
             if (waiter != null && waits) {
-                waiter.diskSpaceFound(); // also when it is another failure that ends it
+                waiter.diskSpaceFound(); // also if another failure ends the wait
             }
         }
     }
 
-    /** Undoes what was begun, and says what is in its way. */
+    /** Rolls back the transaction, and returns a message that says what is blocking it. */
     private String impediment(boolean locked) throws SQLException {
         database.writer().rollback();
         database.readSchemaAnew(); // a rolled back ANALYZE leaves its statistics in the connection

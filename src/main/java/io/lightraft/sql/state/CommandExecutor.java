@@ -28,8 +28,9 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * Runs the statements of one command inside the open transaction, each (or, if atomic, all) within a savepoint. A
- * statement that fails leaves nothing behind, but what OR FAIL and RAISE(FAIL) keep when it stands by itself.
+ * Runs the statements of one command inside the open transaction. Each statement gets a savepoint, or all share one if
+ * the command is atomic. A failed statement leaves nothing behind, except what OR FAIL and RAISE(FAIL) keep when it has
+ * its own savepoint.
  */
 public final class CommandExecutor implements AutoCloseable {
 
@@ -48,9 +49,9 @@ public final class CommandExecutor implements AutoCloseable {
     private final TableRebuild rebuild;
     private final Rules rules;
     private boolean changedSchema;
-    /** Whether foreign keys were switched off within the transaction, which SQLite doesn't do. */
+    /** Whether the command has switched foreign keys off, which SQLite itself ignores within a transaction. */
     private boolean keysOff;
-    /** The statements that are known to take the transaction with them, as {@link #execute} got them. */
+    /** The statements known to roll back the whole transaction, as passed to {@link #execute}. */
     private Map<Integer, StatementResult.Failed> lost = Map.of();
 
     public CommandExecutor(Writer writer) throws SQLException {
@@ -62,7 +63,7 @@ public final class CommandExecutor implements AutoCloseable {
         rebuild = new TableRebuild(writer, counts);
     }
 
-    /** What a command did, and what the session it belongs to sees after it. */
+    /** The results of a command, and the values that its session sees afterwards. */
     record CommandOutcome(List<StatementResult> results, long lastInsertRowid, long rowsAffected) {
 
         /** The outcome of a command that leaves the session as it was. */
@@ -70,15 +71,18 @@ public final class CommandExecutor implements AutoCloseable {
             return new CommandOutcome(results, from.lastInsertRowid(), from.rowsAffected());
         }
 
-        /** Whether it is {@link Replay#CONFLICT} or {@link StatementRunner#TOO_HEAVY}, and nothing was done. */
+        /**
+         * Whether the only result is the given marker, {@link Replay#CONFLICT} or {@link StatementRunner#TOO_HEAVY}.
+         * Nothing was done then.
+         */
         boolean is(StatementResult.Failed special) {
             return results.size() == 1 && results.get(0) == special;
         }
     }
 
     /**
-     * A statement's failure took the whole transaction with it (OR ROLLBACK, RAISE(ROLLBACK), a full sequence, an
-     * exceeded budget): nothing since BEGIN is left.
+     * Thrown when a statement's failure rolled back the whole transaction (OR ROLLBACK, RAISE(ROLLBACK), an exhausted
+     * sequence, an exceeded budget). Everything since BEGIN is lost.
      */
     public static final class TransactionLost extends Exception {
         final int statement;
@@ -92,11 +96,14 @@ public final class CommandExecutor implements AutoCloseable {
     }
 
     /**
-     * @param heads of its statements
-     * @param from the state before, used when the command says nothing of its session
-     * @param knownLost statements that are known to take the transaction with them; they are not run but fail as they did
-     * @throws TransactionLost when another one did; to be run again with that one in {@code knownLost}
-     * @throws SQLException a failure of the node
+     * Runs the statements of a write.
+     *
+     * @param heads the head of each statement
+     * @param from the state before the command, used if the command carries no session values
+     * @param knownLost the statements known to roll back the transaction; they are not run, and fail as they did before
+     * @throws TransactionLost if another statement rolled it back; run the command again with that one in {@code
+     *     knownLost}
+     * @throws SQLException on a failure of this node
      */
     CommandOutcome execute(
             Command.Write command,
@@ -145,7 +152,7 @@ public final class CommandExecutor implements AutoCloseable {
         return new CommandOutcome(results, counts.rowid(), counts.rowsAffected());
     }
 
-    /** Begins a transaction that is given statement by statement, with no bound on its work. */
+    /** Begins a transaction whose statements arrive one at a time. Its work is not limited. */
     public void start(SessionValues session, long previousRowid) throws SQLException {
         Long rowid = session.rowid();
         lost = Map.of();
@@ -155,12 +162,12 @@ public final class CommandExecutor implements AutoCloseable {
         counts.begin(rowid != null ? rowid : previousRowid, session.changes(), 0);
     }
 
-    /** Runs one that only reads, after {@link #start}. */
+    /** Runs a read-only statement, after {@link #start}. */
     public StatementResult read(RecordedStatement recorded) throws SQLException {
         return runner.read(recorded);
     }
 
-    /** Runs one statement after {@link #start}, which is to be recorded. */
+    /** Runs a statement that is being recorded, after {@link #start}. */
     public StatementResult step(RecordedStatement recorded) throws TransactionLost, SQLException {
         StatementResult result = repeat(recorded);
         if (result == SEQUENCE_EXHAUSTED && !rules.areAtLeast(4)) {
@@ -169,7 +176,7 @@ public final class CommandExecutor implements AutoCloseable {
         return result;
     }
 
-    /** Runs one that was recorded. */
+    /** Runs a statement that was recorded. */
     StatementResult repeat(RecordedStatement recorded) throws TransactionLost, SQLException {
         Statement statement = recorded.statement();
         SqlHead head = SqlHead.of(statement.sql());
@@ -188,12 +195,12 @@ public final class CommandExecutor implements AutoCloseable {
         }
     }
 
-    /** What the session has after the last statement. */
+    /** Returns the session's row count and last rowid after the last statement. */
     StatementResult.Changed counted() {
         return new StatementResult.Changed(counts.rowsAffected(), counts.rowid());
     }
 
-    /** Whether the command may have changed the schema, or what the planner knows of the tables, for good or not. */
+    /** Whether the command may have changed the schema or the planner's statistics, even if that was undone. */
     boolean hasChangedSchema() {
         return changedSchema;
     }
@@ -206,7 +213,7 @@ public final class CommandExecutor implements AutoCloseable {
         if (result instanceof StatementResult.Failed failed) {
             counts.failed((lost.containsKey(number) || runner.ran()) && head.countsRows());
             if (failed.code() > 0 && (failed.code() & 0xFF) == SqlErrors.CONSTRAINT) {
-                // SQLite has undone what is to be undone; OR FAIL and RAISE(FAIL) keep what was done before.
+                // SQLite has already undone what it should; OR FAIL and RAISE(FAIL) keep the earlier changes.
                 afterFailure(RELEASE, number, failed);
                 counts.undone(rowidBefore);
                 return result;
@@ -229,8 +236,9 @@ public final class CommandExecutor implements AutoCloseable {
     }
 
     /**
-     * A full-text index writes what a statement has brought only when the next savepoint begins, or when its own ends. If the
-     * tables of the index don't fit, it is that statement which has failed.
+     * Runs a savepoint statement, and blames a failure on statement number {@code writer}. A full-text index writes a
+     * statement's changes only when the next savepoint begins or the statement's own ends. So if the index's tables are
+     * inconsistent, it is that statement that failed.
      */
     private void markOrBlame(String savepoint, int writer) throws TransactionLost, SQLException {
         try {
@@ -260,7 +268,7 @@ public final class CommandExecutor implements AutoCloseable {
             if (isOfSequence(statement)) {
                 return SEQUENCE_EXHAUSTED;
             }
-            lost.remove(number); // it will do, once there is room
+            lost.remove(number); // it will succeed once there is space
             throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
         }
         StatementResult result = known != null ? known : runOne(statement, head, moment, number);
@@ -274,8 +282,8 @@ public final class CommandExecutor implements AutoCloseable {
     }
 
     /**
-     * Who rebuilds a table drops the old one behind {@code PRAGMA foreign_keys=OFF}, and relies on it. SQLite doesn't listen
-     * to that within a transaction.
+     * Runs a statement, and emulates {@code PRAGMA foreign_keys=OFF}. Scripts that rebuild a table rely on it when they
+     * drop the old table, but SQLite ignores it within a transaction.
      */
     private StatementResult runOne(Statement statement, SqlHead head, Moment moment, int number) throws SQLException {
         if (head.verb().equals("PRAGMA") && rules.areAtLeast(4)) {
@@ -287,7 +295,10 @@ public final class CommandExecutor implements AutoCloseable {
                 : runner.execute(statement, head, moment, number);
     }
 
-    /** SQLite calls full what has no room, which is the node's failure, and an AUTOINCREMENT key at its end, a result. */
+    /**
+     * Whether a statement takes a number from an AUTOINCREMENT key. SQLite reports "full" both for a full disk, which
+     * is a failure of the node, and for an exhausted key, which is an ordinary result.
+     */
     private boolean isOfSequence(Statement statement) throws SQLException {
         // NewRowid has the register of the highest number so far in P3 when the key is AUTOINCREMENT.
         return SqliteConnections.program(writer.connection(), statement.sql()).stream()
@@ -298,12 +309,15 @@ public final class CommandExecutor implements AutoCloseable {
             throws TransactionLost, SQLException {
         afterFailure(ROLLBACK_TO, number, failure);
         if (failure.code() == SqlErrors.FULL) {
-            throw new TransactionLost(number, failure); // whose fault it was is found out on an entry by itself
+            throw new TransactionLost(number, failure); // the cause is found when the entry runs alone
         }
         counts.undone(rowidBefore);
     }
 
-    /** Comes first after every failure: only so it shows whether there is still a transaction to go on with. */
+    /**
+     * Releases or rolls back to the savepoint. This must come first after every failure: it is the only way to learn
+     * whether the transaction still exists.
+     */
     private void afterFailure(String savepoint, int number, StatementResult.Failed failure)
             throws TransactionLost, SQLException {
         try {
@@ -316,7 +330,7 @@ public final class CommandExecutor implements AutoCloseable {
         }
     }
 
-    /** Leaves the writer open. */
+    /** Releases this executor's resources, but leaves the writer open. */
     @Override
     public void close() throws SQLException {
         runner.close();

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Computes a hash of everything in a database that users can see: the schema, and the rows of every table in the order of
- * their keys. What is behind that in the file may differ between equal databases and doesn't count: free pages, and how a
- * full-text index is divided up, which depends on where transactions ended. But indexes of all kinds have to fit their
- * tables: what SQLite's own integrity check finds goes into the hash. Lightraft's own tables are left out.
+ * Computes a hash of everything in a database that users can see: the schema, and the rows of every table in key order.
+ * The physical layout may differ between equal databases and doesn't count: free pages, and the segments of a full-text
+ * index, which depend on where transactions ended. But all indexes must match their tables, so the findings of SQLite's
+ * integrity check go into the hash. Lightraft's own tables are left out.
  */
 final class ContentHash {
 
@@ -27,8 +27,8 @@ final class ContentHash {
             + " WHERE tbl_name NOT LIKE '\\_lightraft\\_%' ESCAPE '\\' ORDER BY type, name";
 
     /**
-     * A query for each table. One on dbstat would show how the file is laid out. ANALYZE takes the tables in the order in
-     * which its connection happened to learn of them.
+     * Builds one query per table. Skips dbstat tables, which would expose the file's layout. Sorts the statistics
+     * tables, because ANALYZE visits tables in whatever order its connection learned of them.
      */
     private static final String TABLES = """
             SELECT CASE
@@ -40,7 +40,7 @@ final class ContentHash {
               AND l.name NOT LIKE '\\_lightraft\\_%' ESCAPE '\\'
             ORDER BY l.name""";
 
-    /** CHECK constraints are not looked at: they might depend on the time. */
+    /** Lists what the integrity check finds, except for CHECK constraints: they might depend on the time. */
     private static final String DAMAGE = "SELECT integrity_check FROM pragma_integrity_check"
             + " WHERE integrity_check <> 'ok' AND integrity_check NOT LIKE 'CHECK constraint failed%'";
 
@@ -52,8 +52,8 @@ final class ContentHash {
     }
 
     /**
-     * Makes a new reader ready: SQLite's own functions can take hours with long texts in an index, and nothing ends them
-     * soon.
+     * Prepares a new reader for hashing. Replaces SQLite's text functions, which can take hours on long texts in an
+     * index and can't be interrupted.
      */
     static void prepare(SQLiteConnection reader, ClusterLimits limits) throws SQLException {
         LongTextFunctions.replaceAllButLike(
@@ -62,9 +62,9 @@ final class ContentHash {
     }
 
     /**
-     * Reads everything once, in the connection's open transaction.
+     * Hashes the database, reading everything once in the connection's open transaction.
      *
-     * @return 16 hexadecimal digits; of a database that can't be read they differ from those of one that can
+     * @return 16 hexadecimal digits; an unreadable database gets a different hash than a readable one
      */
     static String of(Connection connection) throws SQLException {
         ContentHash content = new ContentHash(connection);
@@ -79,7 +79,9 @@ final class ContentHash {
         return String.format("%016x", content.hash);
     }
 
-    /** What can't be read is a difference; only an interrupted reader says nothing of the database. */
+    /**
+     * Adds a query's rows to the hash. An error is hashed too, except an interrupt, which says nothing about the data.
+     */
     private void add(String query, Consumer<@Nullable Object[]> reader) throws SQLException {
         hash = RunningHash.foldValues(hash, query);
         try (PreparedStatement select = connection.prepareStatement(query);

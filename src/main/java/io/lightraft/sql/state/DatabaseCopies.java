@@ -22,22 +22,22 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 
-/** Whole copies of a database file: how one is made beside the writer, and what one says of itself. Any thread. */
+/** Makes, inspects and installs whole copies of a database file, also while it is being written. Thread-safe. */
 public final class DatabaseCopies {
 
     private static final int WHOLE_FILE = -1;
 
-    /** Left free for the log and the state, which matter more than a copy. */
+    /** Space to leave free for the log and the database, which matter more than a copy. */
     private static final long SPARE_BYTES = 16 << 20;
 
-    /** So begins what SQLite says of damaged pages, before all that it says of rows. */
+    /** The start of SQLite's message about damaged pages. It comes before any messages about rows. */
     private static final String OF_PAGES = "*** in database";
 
     private DatabaseCopies() {}
 
     /**
-     * Copies a database while it is written to, all in one step within one read snapshot: in several steps it would
-     * begin anew with every write. The copy's own index is read from the copy.
+     * Copies a database while it is being written, and returns the last entry applied in the copy. Copies in one step,
+     * within one read snapshot: a backup in several steps would restart on every write.
      */
     static StateMachine.AppliedEntry copy(Path file, Path target, ClusterLimits limits) throws IOException {
         checkDiskSpace(Files.size(file), Directories.of(target));
@@ -53,7 +53,11 @@ public final class DatabaseCopies {
         return read(target, false);
     }
 
-    /** @throws IOException when a file of that length has no room there */
+    /**
+     * Checks that a directory has space for a file of the given length.
+     *
+     * @throws IOException if it doesn't
+     */
     public static void checkDiskSpace(long bytes, Path directory) throws IOException {
         long room = Files.getFileStore(directory).getUsableSpace() - SPARE_BYTES;
         if (bytes > room) {
@@ -63,9 +67,9 @@ public final class DatabaseCopies {
     }
 
     /**
-     * Copies what is in it, without free pages; the rowids stay as they are, which a VACUUM in place does not promise.
+     * Copies a database without its free pages. Rowids stay the same, which a VACUUM in place does not guarantee.
      *
-     * @return the bytes of the file with its free pages
+     * @return the size of the original in bytes, including its free pages
      */
     public static long rewrite(Path file, Path target) throws IOException {
         try (SQLiteConnection source = SqliteConnections.openReadOnly(file);
@@ -84,14 +88,17 @@ public final class DatabaseCopies {
         }
     }
 
-    /** VACUUM puts the tables first, so that a write that reads the schema would find another order on this node. */
+    /**
+     * Restores the order of the schema's rows in a copy. VACUUM puts tables first, so a write that reads the schema
+     * would see a different order on this node.
+     */
     private static void keepPlacesInSchema(SQLiteConnection source, Path target) throws SQLException {
         try (SQLiteConnection copy = SqliteConnections.open(target.toString(), new SQLiteConfig())) {
             JdbcTemplate schema = SqliteConnections.jdbc(copy);
             keepSequence(SqliteConnections.jdbc(source), schema);
             schema.execute("PRAGMA writable_schema = ON");
             schema.execute("BEGIN");
-            schema.execute("UPDATE sqlite_schema SET rowid = -rowid"); // out of the way of those that are to come
+            schema.execute("UPDATE sqlite_schema SET rowid = -rowid"); // frees the original rowids
             SqliteConnections.jdbc(source).query("SELECT rowid, type, name FROM sqlite_schema", row -> {
                 schema.update(
                         "UPDATE sqlite_schema SET rowid = ? WHERE type = ? AND name = ?",
@@ -103,11 +110,14 @@ public final class DatabaseCopies {
         }
     }
 
-    /** VACUUM leaves it out where no table has AUTOINCREMENT any more, and a write that names it would fail on this node. */
+    /**
+     * Restores sqlite_sequence in a copy. VACUUM drops it if no table has AUTOINCREMENT any more, and a write that
+     * names it would then fail on this node only.
+     */
     private static void keepSequence(JdbcTemplate source, JdbcTemplate copy) {
         String find = "SELECT count(*) FROM sqlite_schema WHERE name = 'sqlite_sequence'";
         if (SqliteConnections.number(source, find) > SqliteConnections.number(copy, find)) {
-            copy.execute("CREATE TABLE _lightraft_sequence(id INTEGER PRIMARY KEY AUTOINCREMENT)"); // makes it
+            copy.execute("CREATE TABLE _lightraft_sequence(id INTEGER PRIMARY KEY AUTOINCREMENT)"); // creates it
             copy.execute("DROP TABLE _lightraft_sequence");
             source.query("SELECT rowid, name, seq FROM sqlite_sequence", row -> {
                 copy.update(
@@ -120,14 +130,14 @@ public final class DatabaseCopies {
     }
 
     /**
-     * Makes a copy the database as its users know it: without Lightraft's own tables, nor what has been in them, and
-     * complete without a write-ahead log beside it.
+     * Turns a copy into the database as users know it: drops Lightraft's own tables, erases their content from the
+     * file, and leaves no write-ahead log.
      */
     public static void removeInternalTables(Path copy) throws IOException {
         try (SQLiteConnection connection = SqliteConnections.open(copy.toString(), new SQLiteConfig())) {
             JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
             jdbc.execute("PRAGMA journal_mode = DELETE");
-            jdbc.execute("PRAGMA journal_mode = OFF"); // one that is half done is thrown away
+            jdbc.execute("PRAGMA journal_mode = OFF"); // a half-finished copy is thrown away anyway
             jdbc.execute("PRAGMA synchronous = OFF");
             jdbc.execute("PRAGMA secure_delete = ON");
             jdbc.queryForList(
@@ -141,8 +151,8 @@ public final class DatabaseCopies {
     }
 
     /**
-     * Only the pages: the source has the same rows, whatever else SQLite says of them. It calls the index of a full-text table
-     * malformed, say, that was not built yet.
+     * Checks a copy for damaged pages only. Other findings don't matter, because the source has the same rows. For
+     * example, SQLite calls a full-text index malformed if it hasn't been built yet.
      */
     private static void checkPages(JdbcTemplate jdbc) throws IOException {
         String verdict;
@@ -152,8 +162,7 @@ public final class DatabaseCopies {
             if (!(e.getCause() instanceof SQLException sql) || !SqlErrors.isPrimary(sql, SqlErrors.ERROR)) {
                 throw e;
             }
-            // A virtual table that can't be opened, as what it reads from is gone. The others can be checked one by
-            // one.
+            // A virtual table can't be opened, because the table it reads from is gone. Check the others one by one.
             verdict =
                     jdbc
                             .queryForList(
@@ -174,7 +183,11 @@ public final class DatabaseCopies {
         return "" + jdbc.queryForObject("PRAGMA quick_check(" + what + ")", String.class);
     }
 
-    /** @param check whether to look at all of its pages, too */
+    /**
+     * Returns the last entry applied in a copy.
+     *
+     * @param check whether to check all of its pages too
+     */
     static StateMachine.AppliedEntry read(Path copy, boolean check) throws IOException {
         try (SQLiteConnection connection = SqliteConnections.openCopy(copy)) {
             JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
@@ -188,14 +201,14 @@ public final class DatabaseCopies {
         }
     }
 
-    /** Deletes a copy, with what SQLite may have left beside it. */
+    /** Deletes a copy, and any journal files that SQLite left next to it. */
     public static void delete(Path copy) throws IOException {
         for (String suffix : List.of("", "-journal", "-wal", "-shm")) {
             Files.deleteIfExists(Path.of(copy + suffix));
         }
     }
 
-    /** Gives a finished file its name, to stay. */
+    /** Syncs a finished file, and durably renames it to its final name. */
     public static void place(Path finished, Path file) throws IOException {
         sync(finished);
         Files.move(finished, file, StandardCopyOption.ATOMIC_MOVE);
@@ -203,8 +216,8 @@ public final class DatabaseCopies {
     }
 
     /**
-     * Puts another file in the place of one that nobody has open. After a crash either is there, whole. An old write-ahead
-     * log beside a new file would bring the old content back, so it goes first.
+     * Replaces a file that nobody has open. After a crash, either the old or the new file is there, complete. The old
+     * write-ahead log is deleted first, because next to the new file it would bring back old content.
      */
     static void replace(Path file, Path replacement) throws IOException {
         Files.deleteIfExists(Path.of(file + "-wal"));
@@ -214,7 +227,7 @@ public final class DatabaseCopies {
         sync(Directories.of(file));
     }
 
-    /** A file, or what names a directory has. */
+    /** Syncs a file, or the entries of a directory, to disk. */
     static void sync(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);

@@ -19,7 +19,7 @@ import org.springframework.dao.DataAccessException;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteJDBCLoader;
 
-/** A copy of the database outside of any node, as in a restore, to which later entries can be applied. For one thread. */
+/** A copy of the database outside any node, as in a restore, to which later entries can be applied. Not thread-safe. */
 public final class DetachedState implements AutoCloseable {
 
     private final SqliteStateMachine machine;
@@ -28,7 +28,11 @@ public final class DetachedState implements AutoCloseable {
         this.machine = machine;
     }
 
-    /** @throws IOException when it is damaged, or a newer release has written it */
+    /**
+     * Opens a copy of the database.
+     *
+     * @throws IOException if it is damaged, or was written by a newer release
+     */
     public static DetachedState open(Path copy) throws IOException {
         DatabaseCopies.read(copy, false);
         try {
@@ -44,7 +48,11 @@ public final class DetachedState implements AutoCloseable {
         return machine.applied();
     }
 
-    /** @throws IOException when the disk is full or fails, or this machine or release can't apply them */
+    /**
+     * Applies entries to the copy.
+     *
+     * @throws IOException if the disk is full or fails, or this machine or release can't apply the entries
+     */
     public void apply(List<CommittedEntry> entries) throws IOException {
         try {
             machine.applyAll(entries);
@@ -53,7 +61,7 @@ public final class DetachedState implements AutoCloseable {
         }
     }
 
-    /** Makes it the first state of a new cluster. */
+    /** Makes the copy the initial state of a new cluster. */
     public void begin(AppliedEntry beginning, UUID lineage) throws IOException {
         try {
             machine.database().recover(beginning, lineage);
@@ -62,18 +70,18 @@ public final class DetachedState implements AutoCloseable {
         }
     }
 
-    /** The file is complete by itself then. */
+    /** Closes the file, which is then complete without a write-ahead log. */
     @Override
     public void close() {
         machine.close();
     }
 
-    /** The release of SQLite that runs here. */
+    /** Returns the version of SQLite that this process uses. */
     public static String sqliteRelease() {
         return SQLiteJDBCLoader.getVersion();
     }
 
-    /** What a copy says of the moment at which it was made. */
+    /** Reads the state that a copy had when it was made. */
     public static AppliedState stateOf(Path copy) throws IOException {
         try (SQLiteConnection connection = SqliteConnections.openCopy(copy)) {
             return InternalTables.readState(SqliteConnections.jdbc(connection));
@@ -82,7 +90,9 @@ public final class DetachedState implements AutoCloseable {
         }
     }
 
-    /** A hash over all that its users see in a copy. Equal copies have equal ones; it reads all of the file. */
+    /**
+     * Returns a hash of everything that users can see in a copy. Equal copies have equal hashes. Reads the whole file.
+     */
     public static String contentHash(Path copy) throws IOException {
         try (SQLiteConnection connection = SqliteConnections.openReader(copy, ClusterLimits.DEFAULT)) {
             ContentHash.prepare(connection, ClusterLimits.DEFAULT);

@@ -45,14 +45,15 @@ final class EntryRunner {
     }
 
     /**
-     * An entry and the command in it; null when there is nothing to run.
+     * An entry, its decoded command, and what earlier attempts to apply it have found.
      *
-     * @param heads what the texts of its statements begin with, if it is a {@link Command.Write}
-     * @param parts of which the command was assembled, if it was
-     * @param lost statements that are known to take the transaction with them, as in {@link CommandExecutor#execute}
-     * @param recounted whether its work is counted once more, on a connection that knows of no statement before
-     * @param refused the results, once COMMIT has refused all that was done; else empty
-     * @param givenUp whether no node can apply it, so that it is refused from the beginning
+     * @param command null if there is nothing to run
+     * @param heads the head of each statement, if the command is a {@link Command.Write}
+     * @param parts the parts that the command was assembled from; null if it came in one piece
+     * @param lost the statements known to roll back the transaction, as in {@link CommandExecutor#execute}
+     * @param recounted whether its steps are being counted again, on a connection without earlier prepared statements
+     * @param refused the results, once COMMIT has refused the whole entry; otherwise empty
+     * @param givenUp whether no node can apply the entry, so that it is refused without being run
      */
     record Work(
             CommittedEntry entry,
@@ -77,7 +78,11 @@ final class EntryRunner {
         }
     }
 
-    /** @throws UnappliableEntryException when this release can't read it */
+    /**
+     * Decodes an entry.
+     *
+     * @throws UnappliableEntryException if this release can't read it
+     */
     Work work(CommittedEntry entry) {
         EntryHeader header = entry.header();
         if (header == null || database.skips(entry.index())) {
@@ -102,7 +107,10 @@ final class EntryRunner {
         }
     }
 
-    /** A command that came in parts is not assembled, as that may be what no node can do: so its key is not remembered. */
+    /**
+     * Returns the work for an entry that was given up. A command that came in parts is not assembled, because that may
+     * be the very thing no node can do. So its idempotency key is not remembered.
+     */
     Work givenUp(CommittedEntry entry) {
         Command command = work(entry).command();
         Command.Assembled parts = command instanceof Command.Assembled whole ? whole : null;
@@ -110,7 +118,10 @@ final class EntryRunner {
         return new Work(entry, command, Work.heads(command), parts, Map.of(), new AtomicBoolean(), result, true);
     }
 
-    /** Releases that know nothing of it are kept out from here on: they would run the entry, and its statements. */
+    /**
+     * Records the statements of a given-up entry as refused. This also locks out older releases, which don't know about
+     * refused statements and would run them and the entry.
+     */
     void refuseFromNowOn(Work work) throws SQLException {
         Writer writer = database.writer();
         InternalTables.raise(writer, KNOWS_REFUSED_STATEMENTS);
@@ -119,7 +130,7 @@ final class EntryRunner {
         }
     }
 
-    /** Puts the command in the place of the entry that says that its parts are there. */
+    /** If the entry says that all parts of a command have arrived, returns the work for the assembled command. */
     Work assemble(Work work) throws SQLException {
         if (!(work.command() instanceof Command.Assembled whole)
                 || !CommandParts.areComplete(database.writer(), whole)) {
@@ -130,10 +141,10 @@ final class EntryRunner {
     }
 
     /**
-     * Runs the command within the open transaction.
+     * Runs an entry's command within the open transaction.
      *
-     * @param from the state before it
-     * @return null when the entry holds nothing to run
+     * @param from the state before the entry
+     * @return null if the entry holds nothing to run
      */
     @Nullable
     CommandOutcome execute(Work work, AppliedState from) throws TransactionLost, SQLException {
@@ -166,7 +177,7 @@ final class EntryRunner {
         return outcome;
     }
 
-    /** What became of results that were too long to be kept is told for each statement. */
+    /** Returns the remembered results of a command. If they were too long to keep, says so once for each statement. */
     private static List<StatementResult> forEach(Command command, List<StatementResult> first) {
         return first.size() == 1
                         && command instanceof Command.Write write

@@ -23,11 +23,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses rows with the largest possible rowid. Behind it SQLite picks rowids by chance, from a source that can't be
- * replaced; with AUTOINCREMENT it picks none, so there it is harmless.
+ * Refuses rows with the largest possible rowid. Once a table has it, SQLite picks new rowids at random, from a source
+ * that can't be replaced. With AUTOINCREMENT it picks none, so there the rowid is harmless.
  *
- * <p>Looks at the tables that a statement and its triggers write to, and not at each row as it is written, which would
- * double the time of a large write. Confined to the writer's user.
+ * <p>Checks the tables that a statement and its triggers write to. Checking each row as it is written would double the
+ * time of a large write. Confined to the thread that uses the writer.
  */
 final class LargestRowid {
 
@@ -36,7 +36,7 @@ final class LargestRowid {
     private static final Set<String> BEHIND_SET = Set.of("WHERE", "FROM", "RETURNING");
 
     private static final String KEY = "SELECT name FROM pragma_table_info(?) WHERE pk = 1 AND upper(type) = 'INTEGER'";
-    /** Whose definitions have the word rowid in them, or have not. */
+    /** Lists the tables whose definitions do, or don't, contain the word rowid, depending on the parameter. */
     private static final String TABLES =
             "SELECT name FROM sqlite_schema WHERE type = 'table' AND ifnull(instr(lower(sql), 'rowid'), 0) > 0 = ?";
 
@@ -48,7 +48,10 @@ final class LargestRowid {
             "SELECT sql FROM main.sqlite_schema WHERE type = 'trigger' UNION ALL SELECT sql FROM temp.sqlite_schema"
                     + " WHERE type = 'trigger'";
 
-    /** Tables whose rows foreign keys change with those of another one, and whether their rowid may be what changes. */
+    /**
+     * Lists foreign keys whose actions change rows: the parent table, the child table, and whether the child's rowid
+     * may change.
+     */
     private static final String CASCADES =
             "SELECT f.\"table\", t.name, EXISTS(SELECT 1 FROM pragma_table_info(t.name) c"
                     + " WHERE c.pk = 1 AND upper(c.type) = 'INTEGER' AND c.name = f.\"from\" COLLATE NOCASE)"
@@ -63,8 +66,8 @@ final class LargestRowid {
     private final boolean thorough;
 
     /**
-     * What the triggers and foreign keys of each table write to, directly or by others, as far as they may give a rowid;
-     * null when the schema may have changed.
+     * For each table, the tables in which its triggers and foreign keys may assign a rowid, directly or indirectly.
+     * Null if the schema may have changed.
      */
     private @Nullable Map<String, Set<String>> written;
 
@@ -72,19 +75,23 @@ final class LargestRowid {
 
     private final Map<String, String> keys = new HashMap<>();
     private final Map<String, String> rowids = new HashMap<>();
-    /** Whether texts set it; clients send the same few again and again. */
+    /** Caches whether a statement sets the rowid, by its text. Clients send the same few statements again and again. */
     private final Map<String, Boolean> updates = new HashMap<>();
-    /** Tables that have had the number since this connection was opened; null as long as nobody has looked. */
+    /** The tables that have had the largest rowid since this connection was opened; null until first needed. */
     private @Nullable Set<String> taken;
 
-    /** @param thorough whether all ways are looked at by which the number may get in; older rules knew some of them */
+    /**
+     * Creates the check for a writer.
+     *
+     * @param thorough whether to check every way in which the rowid can get into a table; older rules check only some
+     */
     LargestRowid(Writer writer, SessionCounts counts, boolean thorough) {
         this.writer = writer;
         this.counts = counts;
         this.thorough = thorough;
     }
 
-    /** After a change of the schema, or when one is undone. */
+    /** Clears the caches. Call this after a schema change, or when one is undone. */
     void forgetSchema() {
         written = null;
         triggers = null;
@@ -92,11 +99,11 @@ final class LargestRowid {
         rowids.clear();
         updates.clear();
         if (taken != null && !taken.isEmpty()) {
-            taken = null; // one may have another name now
+            taken = null; // a table may have been renamed
         }
     }
 
-    /** What is wrong with what a statement has just written, or null. */
+    /** Checks a statement that has just run. Returns an error message if it wrote the largest rowid, or else null. */
     @Nullable
     String complaint(SqlHead head, Statement statement) throws SQLException {
         String table = head.table();
@@ -150,7 +157,7 @@ final class LargestRowid {
         return known;
     }
 
-    /** Whether an UPDATE, or that of an upsert, sets the column that the rowid is. */
+    /** Whether an UPDATE or an upsert sets the rowid, or the column that is its alias. */
     private boolean changesKey(String table, String sql) throws SQLException {
         SqlLexer lexer = new SqlLexer(sql);
         boolean sets = false;
@@ -170,7 +177,7 @@ final class LargestRowid {
         return false;
     }
 
-    /** The column that is another name of the rowid; empty if there is none. */
+    /** Returns the column that is an alias of the rowid, or an empty string if there is none. */
     private String key(String table) throws SQLException {
         String known = keys.get(table);
         if (known == null) {
@@ -181,10 +188,11 @@ final class LargestRowid {
         return known;
     }
 
-    /** The tables that a statement may give rowids to besides its own. */
+    /** Returns the tables, besides its own, in which a statement may assign rowids. */
     private Set<String> others(String table, SqlHead head, String sql) throws SQLException {
         String name = table.toLowerCase(Locale.ROOT);
-        // Foreign keys are read for each table there is, which takes its time: not in a migration that notes its steps.
+        // Reading the foreign keys of every table is slow. Skip it for plain INSERTs, which migrations use to log
+        // steps.
         boolean onlyInserts =
                 head.verb().equals("INSERT") && !mayUpdate(head, sql) && !sql.contains(" OR ") && !sql.contains(" or ");
         return onlyInserts && !ofTriggers().containsKey(name)
@@ -192,7 +200,7 @@ final class LargestRowid {
                 : written().getOrDefault(name, Set.of());
     }
 
-    /** What the triggers of each table write to directly, with the table itself. */
+    /** Returns, for each table with triggers, the tables that they write to directly, and the table itself. */
     private Map<String, Set<String>> ofTriggers() {
         Map<String, Set<String>> known = triggers;
         if (known == null) {
@@ -251,10 +259,10 @@ final class LargestRowid {
     }
 
     /**
-     * Looks at a statement that is about to run.
+     * Checks a statement that is about to run for rows that would get random rowids. A table can have the largest rowid
+     * from before this check existed, or from a loaded file.
      *
-     * @return why its rows would get rowids by chance, or null: a table has the number from a time when nobody looked, or
-     *     from a file that was loaded
+     * @return an error message, or null if the statement may run
      */
     @Nullable
     String complaintOfDrawing(SqlHead head, Statement statement) throws SQLException {
@@ -275,7 +283,10 @@ final class LargestRowid {
         return null;
     }
 
-    /** SQLite's program has the draw in it, and jumps over it where a rowid is given. */
+    /**
+     * Whether SQLite may pick a rowid for the statement. Its program always has that step, but skips it if a rowid is
+     * given.
+     */
     private boolean draws(String table, Statement statement) throws SQLException {
         List<Instruction> program = SqliteConnections.program(writer.connection(), statement.sql());
         for (int i = 1; i < program.size(); i++) {
@@ -287,7 +298,7 @@ final class LargestRowid {
         return isVirtual(table) && !statement.sql().toLowerCase(Locale.ROOT).contains("rowid");
     }
 
-    /** Whether nothing behind VALUES can be NULL: there are only literals, and parameters that are not. */
+    /** Whether no value after VALUES can be NULL: there are only literals and non-null parameters. */
     private static boolean givesValues(Statement statement) {
         if (statement.positional().contains(null) || statement.named().containsValue(null)) {
             return false;
@@ -314,7 +325,7 @@ final class LargestRowid {
         Set<String> known = taken;
         if (known == null) {
             known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-            for (boolean named : new boolean[] {false, true}) { // looking for a column of each table takes its time
+            for (boolean named : new boolean[] {false, true}) { // reading every table's columns is slow
                 for (String table : writer.jdbc().queryForList(TABLES, String.class, named)) {
                     if (isIn(table, named ? rowid(table) : "rowid")) {
                         known.add(table);
@@ -326,7 +337,10 @@ final class LargestRowid {
         return known;
     }
 
-    /** The name by which a table's rowid is known, as it may have a column called rowid, with or without rowids. */
+    /**
+     * Returns a name that refers to the table's rowid. Any table, with or without rowids, may have a column called
+     * rowid.
+     */
     private String rowid(String table) throws SQLException {
         String known = rowids.get(table);
         if (known == null) {
@@ -346,7 +360,7 @@ final class LargestRowid {
                     && !hasSequence(table);
         } catch (SQLException e) {
             if (SqlErrors.isResult(e)) {
-                return false; // it has no rowids
+                return false; // the table has no rowids
             }
             throw e;
         }

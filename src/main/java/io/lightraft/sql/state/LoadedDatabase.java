@@ -30,15 +30,15 @@ import org.sqlite.SQLiteException;
 import org.sqlite.SQLiteLimits;
 
 /**
- * The database of a {@link Command.Load}, which takes the place of the present one. It is made beside that with all that
- * Lightraft keeps in its own tables, and stands at the entry of the load already. So after a crash there is either the old
- * file, to which the entry is applied again, or the new one. Confined to the apply worker.
+ * The database of a {@link Command.Load}, which replaces the current one. It is built next to the current file, with
+ * the content of Lightraft's own tables, and with the load's entry already marked as applied. So a crash leaves either
+ * the old file, to which the entry is applied again, or the new one. Confined to the apply worker.
  */
 final class LoadedDatabase {
 
     private static final Logger log = LoggerFactory.getLogger(LoadedDatabase.class);
 
-    /** Tables of the users'. */
+    /** Checks whether the database has any user tables. */
     private static final String HAS_TABLES = "SELECT EXISTS(SELECT 1 FROM sqlite_schema"
             + " WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND name NOT LIKE '\\_lightraft\\_%' ESCAPE '\\')";
 
@@ -51,7 +51,10 @@ final class LoadedDatabase {
     private static final String OWN_TABLES = "SELECT name, sql FROM present.sqlite_schema WHERE type = 'table'"
             + " AND name LIKE '\\_lightraft\\_%' ESCAPE '\\' ORDER BY rowid";
 
-    /** A view or trigger of the present database can't be read under another schema's name if it names "main" itself. */
+    /**
+     * From this version of the rules on, a load works with any current schema. Before, it failed if a view or trigger
+     * named "main", because that can't be read when the database is attached under another name.
+     */
     private static final int TAKES_ANY_PRESENT_SCHEMA = 4;
 
     private static final int BUFFER_BYTES = 64 << 10;
@@ -67,23 +70,24 @@ final class LoadedDatabase {
     }
 
     /**
-     * Puts it in its place.
+     * Replaces the current database with the loaded one.
      *
-     * @param state as of the entry
-     * @param command whose parts are not needed any more
-     * @return null, or why that can't be, here or on any other node; nothing has changed then
-     * @throws SQLException a failure of this node
+     * @param state the state after the load's entry
+     * @param command the id of the command whose parts are no longer needed
+     * @return null on success, or else the failure, which is the same on every node; nothing has changed then
+     * @throws SQLException on a failure of this node
      */
     StatementResult.@Nullable Failed replacePresent(AppliedState state, @Nullable UUID command) throws SQLException {
         if (!load.replace() && database.writer().number(HAS_TABLES) > 0) {
             return REFUSED;
         }
         try {
-            DatabaseCopies.delete(file); // of an attempt that a crash has ended
+            DatabaseCopies.delete(file); // left over from an attempt that crashed
             try {
                 StatementResult.Failed failure = unpack() ? complete(state, command) : DAMAGED;
                 if (failure == null) {
-                    // Between the end of its write-ahead log and the other's new name, the old file stands alone.
+                    // The old file must be complete by itself, because its write-ahead log is deleted before the
+                    // rename.
                     database.writer().number("PRAGMA wal_checkpoint");
                     database.replaceWith(file);
                     log.info("a database of {} bytes was loaded at index {}", load.bytes(), state.index());
@@ -109,14 +113,17 @@ final class LoadedDatabase {
         return MessageDigest.isEqual(digest.digest(), load.sha256());
     }
 
-    /** Opened as it will be, so that what SQLite can't open never gets into its place. On disk when it returns. */
+    /**
+     * Copies Lightraft's own tables into the new file, and syncs it. Opens the file as a node will, so that a file
+     * SQLite can't open never replaces the current one.
+     */
     private StatementResult.@Nullable Failed complete(AppliedState state, @Nullable UUID command)
             throws SQLException, IOException {
         try (Writer writer = new Writer(file, database.limits())) {
             writer.connection().setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 1);
             if (database.rulesVersion() >= TAKES_ANY_PRESENT_SCHEMA) {
                 writer.number("SELECT count(*) FROM main.sqlite_schema"); // fails if it can't be read
-                writer.execute("PRAGMA writable_schema = ON"); // so that the other one's need not be
+                writer.execute("PRAGMA writable_schema = ON"); // so that the attached schema needn't be readable
             }
             writer.execute("ATTACH ? AS present", database.file().toString());
             writer.execute("BEGIN");
@@ -141,7 +148,7 @@ final class LoadedDatabase {
         return null;
     }
 
-    /** A full disk is waited for, as with any entry. */
+    /** Converts an I/O failure. A full disk becomes SQLITE_FULL, so that the node waits for space as for any entry. */
     private SQLException failure(IOException cause) {
         try {
             DatabaseCopies.checkDiskSpace(load.bytes(), Directories.of(file));

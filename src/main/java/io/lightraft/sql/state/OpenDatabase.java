@@ -28,16 +28,15 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /**
- * The database file as the apply worker has it open: the connection that writes, what runs commands on it, and what the
- * file says of itself. All of it is made anew when another file takes the place of this one. Confined to the apply
- * worker, but for the path, the limits, the lineage, the version of the rules, the list of who else uses the file, and
- * copies.
+ * The database file as the apply worker has it open: the writing connection, the command executor, and the state read
+ * from the file. All of these are recreated when the file is replaced. Confined to the apply worker, except for the
+ * path, the limits, the lineage, the rules version, the list of the file's other users, and making copies.
  */
 final class OpenDatabase {
 
     private final Path file;
     private final List<FileUser> users = new CopyOnWriteArrayList<>();
-    /** A copy holds the read lock: it must not find a part of this file, and a part of the one that takes its place. */
+    /** Keeps the file from being replaced while it is copied. A copy holds the read lock. */
     private final ReadWriteLock place = new ReentrantReadWriteLock();
 
     private volatile ClusterLimits limits;
@@ -52,7 +51,7 @@ final class OpenDatabase {
     private boolean deferredKeys;
     private boolean virtualTables;
 
-    /** As {@link SqliteStateMachine#open}. */
+    /** Opens the file; see {@link SqliteStateMachine#open}. */
     @SuppressWarnings("NullAway.Init") // connect() sets them all, or throws
     OpenDatabase(Path file, ClusterLimits seed) {
         this.file = file;
@@ -116,12 +115,12 @@ final class OpenDatabase {
         return keys;
     }
 
-    /** The state behind the last entry that is committed here. */
+    /** Returns the state after the last entry that was committed to the file. */
     AppliedState state() {
         return state;
     }
 
-    /** What was committed to the file. */
+    /** Records the state that was just committed to the file. */
     void committed(AppliedState newState) {
         state = newState;
         if (InternalTables.isIncomplete(lineage)) {
@@ -129,7 +128,7 @@ final class OpenDatabase {
         }
     }
 
-    /** The log counts on it from now on, so it is synced, unlike what the log could bring again. */
+    /** Writes the initial state of a new cluster. It is synced, because the log relies on it and can't replay it. */
     void begin(AppliedEntry beginning) throws SQLException {
         writer.execute("PRAGMA synchronous = FULL");
         writer.begin();
@@ -138,7 +137,7 @@ final class OpenDatabase {
         writer.execute("PRAGMA synchronous = NORMAL");
     }
 
-    /** Makes this the state of a cluster that begins with it, and is known by another lineage. */
+    /** Makes the current content the initial state of a new cluster with another lineage. */
     void recover(AppliedEntry beginning, UUID newLineage) throws SQLException {
         writer.begin();
         begin(beginning, newLineage);
@@ -157,7 +156,7 @@ final class OpenDatabase {
         state = newState;
     }
 
-    /** The entries that are applied as ones that do nothing. */
+    /** Returns the indexes of the entries that are applied as no-ops. */
     Set<Long> skipped() {
         return skips;
     }
@@ -171,27 +170,27 @@ final class OpenDatabase {
         return deferredKeys;
     }
 
-    /** Whether there are some, as of the last {@link #readSchemaAnew}. */
+    /** Whether the schema has virtual tables, as of the last {@link #readSchemaAnew}. */
     boolean hasVirtualTables() {
         return virtualTables;
     }
 
     /**
-     * After each change of the schema or of its statistics, so that the connection knows them just as one does that is
-     * opened later, on a node that was started since. Otherwise it goes on with the size that a table had for an index
-     * which is gone, say, and joins tables in another order.
+     * Rereads the schema and its statistics. Call this after each change to them, so that this connection plans queries
+     * like a fresh one on a restarted node. Otherwise it might, for example, keep a table size from a dropped index,
+     * and join tables in another order.
      */
     void readSchemaAnew() throws SQLException {
-        writer.settings().use(Settings.NONE); // with unordered rows reversed, the statistics would be, too
+        writer.settings().use(Settings.NONE); // reverse_unordered_selects would reverse the statistics too
         writer.execute("PRAGMA writable_schema = RESET");
-        writer.use(limits); // which go by the longest definition
+        writer.use(limits); // the limits depend on the longest definition
         deferredKeys =
                 writer.number("SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE instr(lower(sql), 'deferred') > 0)") > 0;
         virtualTables =
                 writer.number("SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE type = 'table' AND rootpage = 0)") > 0;
     }
 
-    /** Who has the file open, too. */
+    /** Registers another user of the file, to be suspended while the file is replaced. */
     void addUser(FileUser user) {
         users.add(user);
     }
@@ -206,7 +205,7 @@ final class OpenDatabase {
         }
     }
 
-    /** Lets another file take the place of this one, once everybody has let go of it. */
+    /** Replaces the file with another one, after all other users have closed it. */
     void replaceWith(Path other) throws IOException, SQLException {
         place.writeLock().lock();
         try {
@@ -220,15 +219,15 @@ final class OpenDatabase {
         }
     }
 
-    /** Opens the file anew: for other limits, or to be rid of what belongs to the connection alone. */
+    /** Reopens the file, to apply new limits or to discard state that only this connection has. */
     void reopen() throws SQLException {
         closeConnection();
         connect();
     }
 
     /**
-     * With no reader left open the file is then complete by itself, without a {@code -wal} beside it; unless there is no
-     * room for that.
+     * Closes the file. If no reader is open, the file is then complete without a {@code -wal}, unless the disk is too
+     * full for that.
      */
     void close() throws SQLException {
         WriteAheadLog.truncate(writer);

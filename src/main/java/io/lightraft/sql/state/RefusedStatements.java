@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Refuses statements that no node could apply. Their clients will send them again, which could end all nodes again, so they
- * are refused until an operator allows them: with the same values at first, as a value may be to blame, and with any once
- * the same text was given up twice, as then it is a trigger perhaps. Kept in the registry of the replicated state, under
- * {@code refused/INDEX/HASH}.
+ * Refuses statements that no node could apply. Clients will send them again, which could crash all nodes again, so they
+ * are refused until an operator allows them. At first a statement is refused only with the same values, since a value
+ * may be to blame. Once the same text was given up twice, it is refused with any values, since a trigger may be to
+ * blame. Kept in the registry of the replicated state, under {@code refused/INDEX/HASH}.
  */
 public final class RefusedStatements {
 
@@ -36,7 +36,7 @@ public final class RefusedStatements {
     private static final int SHOWN_CHARS = 500;
     private static final int HASH_CHARS = 32;
 
-    /** What is refused with a text, by the indexes of the entries that had it. */
+    /** The hashes of the refused values, by the hash of the statement's text and then by the index of its entry. */
     private final Map<String, Map<Long, Set<String>>> byHash = new HashMap<>();
 
     private RefusedStatements() {}
@@ -56,7 +56,7 @@ public final class RefusedStatements {
         return refused;
     }
 
-    /** What the statement answers instead of being run; null when it may run. */
+    /** Returns the failure to report instead of running a statement, or null if it may run. */
     StatementResult.@Nullable Failed refusal(Statement statement) {
         Map<Long, Set<String>> entries = byHash.isEmpty() ? null : byHash.get(hash(statement.sql()));
         if (entries == null) {
@@ -68,7 +68,7 @@ public final class RefusedStatements {
         return isMeant ? failure(entries.keySet().iterator().next()) : null;
     }
 
-    /** The result of the entry itself, and of its statements when they come again. */
+    /** Returns the result of a given-up entry, which its statements also get when they are sent again. */
     static StatementResult.Failed failure(long index) {
         return new StatementResult.Failed(
                 SqlErrors.REFUSED,
@@ -78,7 +78,7 @@ public final class RefusedStatements {
                         + index + ".");
     }
 
-    /** Has the statements of a command refused from now on; in the transaction that applies its entry as failed. */
+    /** Refuses a command's statements from now on. Call this in the transaction that applies its entry as failed. */
     static void add(Writer writer, long index, Command command) throws SQLException {
         Map<String, Set<String>> texts = new LinkedHashMap<>();
         for (Statement statement : culprits(command)) {
@@ -96,7 +96,7 @@ public final class RefusedStatements {
         }
     }
 
-    /** The statements that write; only where there is none, others can be to blame. */
+    /** Returns the statements to blame: those that write, or all of them if none writes. */
     private static List<Statement> culprits(Command command) {
         List<Statement> all = new ArrayList<>();
         command.forEachStatement(all::add);
@@ -109,7 +109,9 @@ public final class RefusedStatements {
         return writing.isEmpty() ? all : writing;
     }
 
-    /** The beginnings of the texts that are refused, by the index of their entry. */
+    /**
+     * Returns the refused statements, truncated, by the index of their entry and then by their name in the registry.
+     */
     public static Map<Long, Map<String, String>> list(Map<String, String> registry) {
         Map<Long, Map<String, String>> refused = new TreeMap<>();
         registry.forEach((name, value) -> {

@@ -12,7 +12,9 @@ import java.util.List;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/** Applies what an interactive transaction recorded: all of it, exactly as it was shown, or nothing. */
+/**
+ * Applies a recorded interactive transaction: either all of it, with exactly the results the client saw, or nothing.
+ */
 public final class Replay {
 
     public static final StatementResult.Failed CONFLICT = new StatementResult.Failed(
@@ -22,9 +24,9 @@ public final class Replay {
     private Replay() {}
 
     /**
-     * Runs the statements in the open transaction. If the outcome is {@link #CONFLICT}, what was run has to be rolled back.
+     * Runs the statements in the open transaction. If the outcome is {@link #CONFLICT}, the caller must roll back.
      *
-     * @throws SQLException a failure of the node
+     * @throws SQLException on a failure of this node
      */
     static CommandExecutor.CommandOutcome replay(
             CommandExecutor executor, Command.Transaction transaction, AppliedState from) throws SQLException {
@@ -33,7 +35,7 @@ public final class Replay {
             return conflict;
         }
         executor.start(transaction.session(), from.lastInsertRowid());
-        // With a client's own key all results are kept, for when the request comes again.
+        // With a client's own idempotency key, all results are kept in case the request is repeated.
         boolean keepsAll = transaction.key() != null && !transaction.key().isOfTransaction();
         List<StatementResult> results = new ArrayList<>();
         long digest = 0;
@@ -50,7 +52,7 @@ public final class Replay {
             if (lost.failure.code() == SqlErrors.FULL) {
                 throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
             }
-            return conflict; // where it was recorded, this would have ended it
+            return conflict; // this would have ended the transaction when it was recorded
         }
         StatementResult.Changed last = executor.counted();
         return digest == transaction.digest()

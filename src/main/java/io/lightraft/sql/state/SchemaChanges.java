@@ -26,16 +26,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks changes of the schema, so that every node can still open the file and has the same schema. Confined to the
- * writer's user.
+ * Checks schema changes, so that every node can still open the file and has the same schema. Confined to the thread
+ * that uses the writer.
  */
 final class SchemaChanges {
 
     private static final String EXISTS = "SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE name = ? COLLATE NOCASE)";
 
     /**
-     * SQLite numbers columns of one name, as a join of tables gives that all have an id: {@code id}, {@code id:1} to {@code
-     * id:4}, and from there on by chance, up to four billion.
+     * Finds columns whose names SQLite made up at random. It numbers duplicate names, as in a join of tables that all
+     * have an id: {@code id}, then {@code id:1} to {@code id:4}, then random numbers up to four billion.
      */
     private static final String DRAWN_NAMES = "SELECT x.name, s.name FROM %1$s.sqlite_schema s"
             + " JOIN pragma_table_xinfo(s.name, '%1$s') x WHERE s.type = 'table' AND s.name = ? COLLATE NOCASE"
@@ -48,29 +48,25 @@ final class SchemaChanges {
             "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
 
     private final Writer writer;
-    /** Tables that are called like one of a virtual table's own, and are none. */
+    /** Tables that are named like shadow tables, but are known not to be. */
     private final Set<String> ordinary = new HashSet<>();
 
     SchemaChanges(Writer writer) {
         this.writer = writer;
     }
 
-    /** After a change of the schema, or when one is undone. */
+    /** Clears the cache. Call this after a schema change, or when one is undone. */
     void forgetSchema() {
         ordinary.clear();
     }
 
-    /**
-     * Looks at a statement that is about to run.
-     *
-     * @return what is wrong with it, or null
-     */
+    /** Checks a statement that is about to run. Returns the failure to report, or null if it may run. */
     StatementResult.@Nullable Failed complaint(String sql, SqlHead head) throws SQLException {
         if (head.isSchemaTable()) {
             VirtualTableRow row = VirtualTableRow.of(sql);
             return row == null ? null : complaint(row);
         }
-        // What writes to rows was looked at before it became an entry, on a node that may have lagged.
+        // A write to rows was checked before it became an entry, but on a node that may have lagged.
         String table = head.table();
         if (table == null || !ShadowTables.isSuspect(head) || !head.changesSchema() && ordinary.contains(table)) {
             return null;
@@ -82,7 +78,10 @@ final class SchemaChanges {
         return refusal(complaint);
     }
 
-    /** In versions 2 and 3 of the rules, every connection had seen case_sensitive_like: then SQLite refuses LIKE in an index. */
+    /**
+     * Refuses LIKE in an index, as SQLite did under versions 2 and 3 of the rules, where every connection had set
+     * case_sensitive_like. Returns null if the statement may run.
+     */
     StatementResult.@Nullable Failed complaintOfLike(String sql, SqlHead head) throws SQLException {
         if (!head.verb().equals("CREATE") || !sql.toLowerCase(Locale.ROOT).contains("like")) {
             return null;
@@ -97,13 +96,16 @@ final class SchemaChanges {
         return complaint == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, complaint);
     }
 
-    /** What SQLite would say only when it reads its schema again, to everybody. */
+    /**
+     * Checks a virtual table's row that is inserted into the schema. SQLite would report errors only when it next reads
+     * the schema, and then to everybody.
+     */
     private StatementResult.@Nullable Failed complaint(VirtualTableRow row) throws SQLException {
         if (writer.number(EXISTS, row.name()) > 0) {
             return new StatementResult.Failed(SqlErrors.ERROR, "table " + row.name() + " already exists");
         }
         try {
-            // Only parsed.
+            // Parse the definition without running it.
             ((Connection) writer.connection())
                     .prepareStatement(row.definition())
                     .close();
@@ -117,9 +119,8 @@ final class SchemaChanges {
     }
 
     /**
-     * Looks at what a statement has done.
-     *
-     * @return what is wrong with it, or null
+     * Checks a statement that has just run, and renumbers randomly named columns. Returns the failure to report, or
+     * null.
      */
     StatementResult.@Nullable Failed finish(String sql, SqlHead head) throws SQLException {
         String table = head.table();
@@ -132,14 +133,14 @@ final class SchemaChanges {
             return refusal(ShadowTables.complaintOfNew(writer.connection(), table));
         }
         if (!creates) {
-            String last = tokens.get(tokens.size() - 1).text(); // its new name, if it got one
+            String last = tokens.get(tokens.size() - 1).text(); // the new name, if it was renamed
             return refusal(ShadowTables.complaintOfNew(writer.connection(), last));
         }
         numberColumns(sql, table, head.temporary() ? "temp" : "main");
         return null;
     }
 
-    /** Goes on in order where SQLite has drawn numbers. */
+    /** Gives consecutive numbers to the columns that SQLite numbered at random. */
     private void numberColumns(String sql, String table, String schema) throws SQLException {
         List<String> drawn = new ArrayList<>();
         String written = table;
@@ -164,7 +165,7 @@ final class SchemaChanges {
         }
     }
 
-    /** Whatever else is wrong in the schema, a view of a table that is gone, say. */
+    /** Renames a column, even if something else in the schema is broken, such as a view of a dropped table. */
     private void rename(String table, String column, String wanted) throws SQLException {
         long legacy = writer.number("PRAGMA legacy_alter_table");
         writer.execute("PRAGMA legacy_alter_table = 1");

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.core.DB;
 
 /**
- * Sets what last_insert_rowid() and changes() return on the writer's connection: the values of the session that a command
- * belongs to, whatever the connection has done before. SQLite has no way to set them but to change rows.
+ * Makes last_insert_rowid() and changes() on the writer's connection return the values of the command's session,
+ * whatever the connection did before. The only way to set them in SQLite is to change rows.
  */
 final class SessionCounts {
 
@@ -16,7 +16,10 @@ final class SessionCounts {
             "SELECT EXISTS(SELECT 1 FROM main.sqlite_schema WHERE instr(lower(sql),"
                     + " 'changes') UNION ALL SELECT 1 FROM temp.sqlite_schema WHERE instr(lower(sql), 'changes'))";
 
-    /** Stands for all that are more, as SQLite has to be brought to count so far. Hardly a trigger changes just as many. */
+    /**
+     * Stands in for any larger count, because setting SQLite's count means changing that many rows. A trigger is
+     * unlikely to change exactly this many.
+     */
     private static final long MANY = 1_021;
 
     private final Writer writer;
@@ -24,24 +27,28 @@ final class SessionCounts {
     private long rowid;
     private long rowsAffected;
 
-    /** What changes() gives until a statement of this command has set it. */
+    /** What changes() returns until a statement of this command sets it. */
     private long changesBefore;
 
-    /** Whether SQLite's own count is the session's, so that 0 is no sign of a statement that has set none. */
+    /** Whether SQLite's own count is the session's. If not, a count of 0 means that no statement has set it. */
     private boolean exact;
 
-    /** Whether a definition has changes() in it; null when the schema may have changed. */
+    /** Whether anything in the schema may call changes(); null if the schema may have changed. */
     private @Nullable Boolean askedInSchema;
 
     SessionCounts(Writer writer) throws SQLException {
         this.writer = writer;
         database = writer.connection().getDatabase();
-        // Ever empty: last_insert_rowid() is set by it. Temporary, as a transaction that only reads may not write.
+        // An always empty table, used to set last_insert_rowid(). Temporary, as a read-only transaction may not write.
         writer.execute("CREATE TEMP TABLE _lightraft_rowid(id INTEGER PRIMARY KEY) STRICT");
         OverridingFunction.define(writer.connection(), "changes", 0, 0, arguments -> changes());
     }
 
-    /** @param affected what the result of a statement says that changes no rows */
+    /**
+     * Starts a command with its session's values.
+     *
+     * @param affected the row count to report for a statement that changes no rows
+     */
     void begin(long sessionRowid, long sessionChanges, long affected) throws SQLException {
         rowsAffected = affected;
         startFrom(sessionRowid);
@@ -52,19 +59,20 @@ final class SessionCounts {
         return rowid;
     }
 
-    /** How many rows the last statement affected that counts them. */
+    /** Returns the number of rows affected by the last statement that counts rows. */
     long rowsAffected() {
         return rowsAffected;
     }
 
-    /** After a change of the schema, or when one is undone. */
+    /** Clears the cache. Call this after a schema change, or when one is undone. */
     void forgetSchema() {
         askedInSchema = null;
     }
 
     /**
-     * Right before a statement that may run triggers. In one of them, 0 says that the statement before found no row:
-     * {@code INSERT ... WHERE changes() = 0}. So there SQLite's own count has to be right from the beginning, or {@link #MANY}.
+     * Prepares for a statement that may fire triggers. Inside a trigger, a count of 0 means that the previous statement
+     * found no row: {@code INSERT ... WHERE changes() = 0}. So SQLite's own count must be right from the start, or be
+     * {@link #MANY}.
      */
     void readyForTriggers() throws SQLException {
         if (changesBefore == 0) {
@@ -81,20 +89,22 @@ final class SessionCounts {
         }
     }
 
-    /** Before something that sets SQLite's own count to 0 without being a statement of the command. */
+    /** Saves changes(). Call this before internal statements that reset SQLite's own count to 0. */
     void keepChanges() throws SQLException {
         changesBefore = changes();
         exact = false;
     }
 
-    /** After such statements, which {@link #keepChanges} came before: goes on as if they had not been. */
+    /**
+     * Restores the session's values after internal statements. {@link #keepChanges} must have been called before them.
+     */
     void forgetOwn() throws SQLException {
         startFrom(rowid);
     }
 
     /**
-     * Begins or ends a savepoint. There a full-text index may write what it has kept back until then, which changes what
-     * last_insert_rowid() and changes() give; so it would show in the next entry whether a COMMIT came between.
+     * Begins or ends a savepoint, and preserves last_insert_rowid() and changes(). A full-text index may flush its
+     * pending writes here, which changes both. The next entry could then see whether there was a COMMIT in between.
      */
     void mark(String savepoint) throws SQLException {
         long changes = changes();
@@ -106,7 +116,11 @@ final class SessionCounts {
         }
     }
 
-    /** @param counts whether the statement sets changes() */
+    /**
+     * Updates the values after a statement has succeeded.
+     *
+     * @param counts whether the statement sets changes()
+     */
     void succeeded(boolean counts) throws SQLException {
         exact = false;
         if (counts) {
@@ -116,19 +130,23 @@ final class SessionCounts {
         rowid = writer.number("SELECT last_insert_rowid()");
     }
 
-    /** @param counted whether it has said how many rows stay; one that never ran says nothing */
+    /**
+     * Updates the values after a statement has failed.
+     *
+     * @param counted whether the statement has set changes(); one that never ran has not
+     */
     void failed(boolean counted) throws SQLException {
         changesBefore = counted ? database.changes() : changes();
         exact = false;
     }
 
-    /** What a statement did was undone. */
+    /** Resets the values after a statement was rolled back. */
     void undone(long rowidBefore) throws SQLException {
         rowsAffected = 0;
         startFrom(rowidBefore);
     }
 
-    /** A statement was undone, to run again: all is as it was before. */
+    /** Restores the values from before a statement that was rolled back in order to run again. */
     void restore(long rowidBefore, long affectedBefore) throws SQLException {
         startFrom(rowidBefore);
         rowsAffected = affectedBefore;
@@ -147,7 +165,7 @@ final class SessionCounts {
         exact = false;
     }
 
-    /** Sets both as SQLite has them; it only counts rows that change. */
+    /** Sets SQLite's own last rowid and count of changes, by inserting and deleting that many rows. */
     private void set(long wantedRowid, long wantedChanges) throws SQLException {
         if (wantedChanges > 1) {
             writer.execute(

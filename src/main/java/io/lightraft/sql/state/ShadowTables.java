@@ -14,12 +14,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps users from writing to the tables in which full-text and R-tree indexes keep their own data: without one of them
- * SQLite calls the whole file corrupt, on every node.
+ * Keeps users from writing to shadow tables, in which full-text and R-tree indexes keep their own data. If one is
+ * missing, SQLite reports the whole file as corrupt, on every node.
  */
 public final class ShadowTables {
 
-    /** How their names end, behind the last underscore: a first sieve, for speed. */
+    /** The suffixes of shadow table names, after the last underscore. Used as a fast first filter. */
     private static final Set<String> SUSPECT = Set.of(
             "data", "idx", "content", "docsize", "config", "segments", "segdir", "stat", "node", "rowid", "parent");
 
@@ -29,7 +29,7 @@ public final class ShadowTables {
 
     private ShadowTables() {}
 
-    /** Whether the names alone leave it open. Who defines something may mean such a table by it. */
+    /** Whether a statement may touch a shadow table, judging by its head alone. Any CREATE may refer to one. */
     public static boolean isSuspect(SqlHead head) {
         String table = head.table();
         return table != null && (head.verb().equals("CREATE") || isSuspect(table));
@@ -40,7 +40,9 @@ public final class ShadowTables {
         return ending >= 0 && SUSPECT.contains(table.substring(ending + 1).toLowerCase(Locale.ROOT));
     }
 
-    /** @return what is wrong with a statement that is about to write, or null */
+    /**
+     * Checks a statement that is about to write. Returns an error message if it touches a shadow table, or else null.
+     */
     public static @Nullable String complaint(Connection connection, String sql) throws SQLException {
         SqlHead head = SqlHead.of(sql);
         if (!isSuspect(head)) {
@@ -64,9 +66,9 @@ public final class ShadowTables {
     }
 
     /**
-     * Looks at a virtual table that was just made or renamed.
+     * Checks a virtual table that was just created or renamed.
      *
-     * @return what was there before and writes to the tables that it keeps its data in; null if nothing does
+     * @return an error message if an existing index or trigger touches its shadow tables, or else null
      */
     static @Nullable String complaintOfNew(Connection connection, String table) throws SQLException {
         Set<String> shadows = names(connection);
@@ -88,7 +90,7 @@ public final class ShadowTables {
         return null;
     }
 
-    /** The names of all tables there are, without regard to capitals. */
+    /** Returns the names of all shadow tables, as a case-insensitive set. */
     private static Set<String> names(Connection connection) throws SQLException {
         ViewColumns.learn(connection);
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);

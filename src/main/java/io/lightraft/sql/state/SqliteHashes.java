@@ -24,8 +24,8 @@ import org.sqlite.SQLiteJDBCLoader;
 
 /**
  * Hashes of this node's state, for comparison with other nodes: the running hash at recent indexes, and a hash of all
- * content as of one index, computed while writes go on: the apply worker opens a snapshot right behind the entry, and a
- * thread of its own reads it. Thread-safe.
+ * content as of one index. The content is hashed while writes continue: the apply worker opens a snapshot right after
+ * the entry, and a separate thread reads it. Thread-safe.
  */
 public final class SqliteHashes implements StateHashes, FileUser {
 
@@ -33,7 +33,10 @@ public final class SqliteHashes implements StateHashes, FileUser {
 
     private static final int KEPT = 1 << 14;
 
-    /** One for each node at which somebody may ask. Each keeps the write-ahead log from being reset. */
+    /**
+     * How many content hashes may run at once: one for each node that may be asked. Each snapshot keeps the write-ahead
+     * log from being reset.
+     */
     private static final int MAX_SNAPSHOTS = 7;
 
     private static final long INTERRUPT_AGAIN_MILLIS = 10;
@@ -51,13 +54,15 @@ public final class SqliteHashes implements StateHashes, FileUser {
         applied(List.of(database.state()));
     }
 
-    /** The release of SQLite and the processor: others may compute differently. */
+    /**
+     * Returns the SQLite version and the processor architecture. Nodes that differ in these may compute differently.
+     */
     @Override
     public String engine() {
         return SQLiteJDBCLoader.getVersion() + " " + System.getProperty("os.arch");
     }
 
-    /** Only states that are committed. */
+    /** Records the running hashes of states. Pass only states that are committed. */
     synchronized void applied(List<AppliedState> states) {
         states.forEach(state -> runningHashes.put(state.index(), state.runningHash()));
         while (runningHashes.size() > KEPT) {
@@ -90,7 +95,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
             return;
         }
         SQLiteConnection snapshot = SqliteConnections.openReader(database.file(), database.limits());
-        ContentHash.prepare(snapshot, database.limits()); // whoever suspends this would have to wait for it
+        ContentHash.prepare(snapshot, database.limits()); // or suspend() would have to wait for slow functions
         SqliteConnections.execute(snapshot, "BEGIN");
         SqliteConnections.execute(snapshot, "SELECT applied_index FROM _lightraft_state"); // opens the snapshot
         snapshots.add(snapshot);
@@ -107,7 +112,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
         thread.start();
     }
 
-    /** The index as of which all nodes hash their content, from the results of the entry that asks for it. */
+    /** Returns the index as of which all nodes hash their content, given the results of the entry that requested it. */
     public static long index(List<StatementResult> results) {
         return results.get(0) instanceof StatementResult.Rows rows
                         && rows.rows().get(0).get(0) instanceof Long index
@@ -137,7 +142,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
         notifyAll();
     }
 
-    /** Interrupts what is under way; nothing is open afterwards. */
+    /** Interrupts all running content hashes, and waits until their connections are closed. */
     @Override
     public synchronized void suspend() {
         suspended = true;
@@ -155,7 +160,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
         }
     }
 
-    /** What was applied before does not count any more: the state came from elsewhere. */
+    /** Allows hashing again, and forgets the earlier running hashes, because the file has been replaced. */
     @Override
     public synchronized void resume() {
         suspended = false;

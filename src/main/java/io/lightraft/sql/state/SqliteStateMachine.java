@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.springframework.dao.DataAccessException;
 
 /**
- * The replicated database: a SQLite file to which committed entries are applied by {@link BatchApplier}, exactly once,
- * and which can be copied, and replaced by a copy.
+ * The replicated database: a SQLite file to which {@link BatchApplier} applies each committed entry exactly once. The
+ * file can be copied, and replaced by a copy.
  */
 public final class SqliteStateMachine implements StateMachine<List<StatementResult>>, StateFile, AutoCloseable {
 
@@ -50,10 +50,10 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     }
 
     /**
-     * Opens the database file, or makes it and its directories.
+     * Opens the database file, or creates it and its directories.
      *
-     * @param seed the limits for a file that is made; one that exists keeps its own
-     * @throws NodeFault when the file can't be used, with the reason
+     * @param seed the limits for a new file; an existing file keeps its own
+     * @throws NodeFault if the file can't be used, with the reason
      */
     public static SqliteStateMachine open(Path file, ClusterLimits seed) {
         return new SqliteStateMachine(new OpenDatabase(file, seed));
@@ -67,12 +67,17 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         return database.limits();
     }
 
-    /** The short texts that are kept by {@link Command.Register}, by name. Another map after each change. Any thread. */
+    /**
+     * Returns the short texts stored by {@link Command.Register}, by name. Each change creates a new map. Thread-safe.
+     */
     public Map<String, String> registry() {
         return database.registry();
     }
 
-    /** Which cluster the data are of; "original" for all that an older release began. Any thread. */
+    /**
+     * Returns the lineage, which identifies the cluster that the data belongs to. It is "original" for every cluster
+     * that an older release created. Thread-safe.
+     */
     public String lineage() {
         return database.lineage();
     }
@@ -96,10 +101,10 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     }
 
     /**
-     * Records, in the database of a node that does not run, that an entry is to be applied as one that does nothing.
+     * Records, in the database of a stopped node, that an entry is to be applied as a no-op.
      *
      * @param seed as in {@link #open}
-     * @throws NodeFault when the file can't be used, or the entry has been applied
+     * @throws NodeFault if the file can't be used, or the entry has already been applied
      */
     public static void skip(Path file, ClusterLimits seed, long index) {
         try (SqliteStateMachine machine = open(file, seed)) {
@@ -113,7 +118,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         }
     }
 
-    /** See {@link StateCopy}. */
+    /** Applies entries to a copy, and makes it the initial state of a new cluster. See {@link StateCopy}. */
     public static void carryOn(Path copy, Iterable<List<CommittedEntry>> batches, AppliedEntry after, UUID lineage)
             throws IOException {
         try (SqliteStateMachine machine = open(copy, ClusterLimits.DEFAULT)) {
@@ -141,8 +146,8 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     }
 
     /**
-     * The first entry from an index on that does something else here than what stands in the log: an operator had it skipped,
-     * or no node could apply it. {@link Long#MAX_VALUE} for none. Any thread.
+     * Returns the first entry at or after {@code index} that was not applied as the log has it, because an operator
+     * skipped it or no node could apply it. Returns {@link Long#MAX_VALUE} if there is none. Thread-safe.
      */
     public long alteredFrom(long index) {
         return Stream.concat(RefusedStatements.list(registry()).keySet().stream(), database.skipped().stream())
@@ -179,19 +184,21 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         return database;
     }
 
-    /** Nobody asks for them: an entry that wants the content hashed has it read for nothing. */
+    /**
+     * Turns off content hashes, for when nobody will ask for them. An entry could otherwise cause a useless full read.
+     */
     void suspendHashes() {
         hashes.suspend();
     }
 
-    /** Over what all entries so far did; equal on nodes that applied the same ones. */
+    /** Returns the hash of the results of all entries so far. It is equal on nodes that applied the same entries. */
     public long runningHash() {
         return database.state().runningHash();
     }
 
     /**
-     * One transaction, except around entries that need their own; each of those is a durable step by itself. So when a
-     * fault stops a batch, entries before the one at fault may have been applied, as {@link #applied} tells.
+     * Applies a batch in one transaction, except for entries that need their own; each transaction commits separately.
+     * So if a fault stops a batch, the entries before the faulty one may have been applied, as {@link #applied} shows.
      */
     @Override
     public List<List<StatementResult>> apply(List<CommittedEntry> batch) {
@@ -211,7 +218,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         }
     }
 
-    /** Applies all of them; {@link #apply} may end before one that fails. */
+    /** Applies all entries, unlike {@link #apply}, which may stop before an entry that fails. */
     void applyAll(List<CommittedEntry> entries) {
         for (int done = 0; done < entries.size(); ) {
             done += apply(entries.subList(done, entries.size())).size();
@@ -235,11 +242,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         try {
             database.writer().connection().getDatabase().interrupt();
         } catch (SQLException e) {
-            // It is closed, so nothing runs.
+            // The connection is closed, so there is nothing to interrupt.
         }
     }
 
-    /** Whoever else opens the file has to be known here first. */
+    /** Registers another user of the file. Anything else that opens the file must be registered first. */
     public void addUser(FileUser user) {
         database.addUser(user);
     }
@@ -250,10 +257,10 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     }
 
     /**
-     * Copies the database as its users know it, while entries go on being applied: a file of SQLite's without Lightraft's
-     * own tables. Any thread.
+     * Copies the database as users know it, a SQLite file without Lightraft's own tables. Entries continue to be
+     * applied meanwhile. Thread-safe.
      *
-     * @param target a file that does not exist yet; also when this fails, it is the caller's to delete
+     * @param target a file that does not exist yet; the caller deletes it, even if this method fails
      */
     public void exportTo(Path target) throws IOException {
         copyTo(target);
@@ -286,13 +293,15 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
             return WriteAheadLog.checkpoint(database.writer());
         } catch (DataAccessException e) {
             if (e.getCause() instanceof SQLException sql && SqlErrors.isDiskFull(sql)) {
-                return false; // It stays in the write-ahead log, and so the entries in the log.
+                return false; // the data stays in the write-ahead log, so the Raft log must keep its entries
             }
             throw new NodeFault("bringing " + file() + " to the disk failed", e);
         }
     }
 
-    /** Leaves nothing behind of the transaction that failed, nor of what the connection knew then. */
+    /**
+     * Rolls back the failed transaction, discards the connection's state if needed, and returns the exception to throw.
+     */
     private RuntimeException undone(RuntimeException failure) {
         try {
             database.writer().rollback();
@@ -311,7 +320,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         }
     }
 
-    /** Closes the file. With no reader left open it is then complete by itself, without a {@code -wal} beside it. */
+    /** Closes the file. If no reader is open, the file is then complete without a {@code -wal}. */
     @Override
     public void close() {
         try {

@@ -26,20 +26,20 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Runs one statement on a writing connection, with functions that give the same on every node, and within the limits of
- * a command. What a failed one has done is still there.
+ * Runs one statement on a writing connection, with deterministic functions and within the limits of a command. It does
+ * not undo the changes of a statement that fails.
  */
 final class StatementRunner implements AutoCloseable {
 
-    /** Not a result that anybody sees: the command is to be run as a transaction instead. */
+    /** An internal result that no client sees: the command must be run as a transaction instead. */
     static final StatementResult.Failed TOO_HEAVY = new StatementResult.Failed(
             SqlErrors.TOO_HEAVY, "the write takes more work than one entry may (steps); nothing was done");
 
-    /** Neither: the command is to be run once more, after {@link #takeLongTexts}. */
+    /** An internal result that no client sees: the command must be run again, after {@link #takeLongTexts}. */
     static final StatementResult.Failed LONG_TEXTS =
             new StatementResult.Failed(SqlErrors.TOO_HEAVY, "a text is too long for SQLite's own functions");
 
-    /** Below this much room, "full" is taken to mean the disk. */
+    /** With less free space than this, SQLite's "full" error is taken to mean a full disk. */
     private static final long ROOM_BYTES = 64L << 20;
 
     private static final SqlHead READ = SqlHead.of("SELECT");
@@ -56,11 +56,11 @@ final class StatementRunner implements AutoCloseable {
     private final LargestRowid largest;
     private final Rules rules;
     private long returnableBytes;
-    /** Whether the statement at hand got so far. */
+    /** Whether the current statement has started to execute. */
     private boolean ran;
 
     private boolean isTransaction;
-    /** Since {@link #begin}. */
+    /** Whether a statement has changed the schema since {@link #begin}. */
     private boolean changedSchema;
 
     StatementRunner(Writer writer, SessionCounts counts, Rules rules) throws SQLException {
@@ -85,7 +85,7 @@ final class StatementRunner implements AutoCloseable {
         changedSchema = false;
     }
 
-    /** Some of what was done since {@link #begin} may have been undone, and with it changes of the schema. */
+    /** Clears cached schema information after a rollback, which may have undone schema changes since {@link #begin}. */
     void undone() {
         if (changedSchema) {
             forgetSchema();
@@ -99,11 +99,11 @@ final class StatementRunner implements AutoCloseable {
         texts.forgetSchema();
     }
 
-    /** Runs one that may change nothing, nor what the session has counted. */
+    /** Runs a read-only statement. It may change neither the database nor the session's counts. */
     StatementResult read(RecordedStatement recorded) throws SQLException {
         StatementResult result = readOnly(recorded);
         if (result instanceof StatementResult.Failed failed && failed.code() == SqlErrors.READONLY) {
-            // A full-text table that is asked for its words first writes what it has kept back; this has it do so.
+            // Reading a full-text table's terms first flushes its pending writes. A savepoint flushes them beforehand.
             counts.mark("SAVEPOINT _lightraft_read");
             counts.mark("RELEASE _lightraft_read");
             result = readOnly(recorded);
@@ -133,22 +133,25 @@ final class StatementRunner implements AutoCloseable {
         }
     }
 
-    /** Whether the last statement ran, or failed before. */
+    /** Whether the last statement started to execute, as opposed to failing before that. */
     boolean ran() {
         return ran;
     }
 
     /**
-     * @param number of the statement in its command, so that each draws other random values
-     * @return a failure with {@link SqlErrors#FULL} when SQLite calls something full, whatever it is, and with {@link
-     *     SqlErrors#CORRUPT} when it can't read what it has defined itself; then it takes no write until ROLLBACK
+     * Runs a statement.
+     *
+     * @param number the statement's position in its command, so that each gets different random values
+     * @return the result. It is a failure with {@link SqlErrors#FULL} if SQLite reports "full" for any reason, and with
+     *     {@link SqlErrors#CORRUPT} if SQLite can't read a definition that it wrote itself; it then accepts no write
+     *     until ROLLBACK
      */
     StatementResult execute(Statement statement, SqlHead head, Moment moment, int number) throws SQLException {
         ran = false;
         if (isTransaction && rules.areAtLeast(4)) {
             returnableBytes = limits.maxReturnedBytes();
         }
-        // Before the planner asks them how many rows a date will find.
+        // Set the clock before preparing: the planner calls date functions to estimate row counts.
         functions.use(moment.clockMillis(), moment.seed(), number);
         try {
             if (head.verb().equals("PRAGMA")) {
@@ -172,11 +175,11 @@ final class StatementRunner implements AutoCloseable {
             return failure(e, head);
         } catch (DataAccessException e) {
             if (e.getCause() instanceof SQLException sql) {
-                return failure(sql, head); // of the disk, perhaps, which JdbcTemplate has wrapped
+                return failure(sql, head); // wrapped by JdbcTemplate; may be a disk failure
             }
             throw e;
         } catch (RuntimeException e) {
-            // Ours or the driver's, at a text or a value: the same everywhere, unlike an Error.
+            // A text or a value tripped our code or the driver's. Unlike an Error, that happens on every node alike.
             return new StatementResult.Failed(
                     SqlErrors.ERROR,
                     "the statement can't be run: " + e.getClass().getSimpleName());
@@ -185,7 +188,7 @@ final class StatementRunner implements AutoCloseable {
         }
     }
 
-    /** What is wrong with a statement before it runs; null if nothing is. */
+    /** Checks a statement before it runs. Returns the failure to report, or null if it may run. */
     private StatementResult.@Nullable Failed complaint(Statement statement, SqlHead head) throws SQLException {
         StatementResult.Failed complaint = schema.complaint(statement.sql(), head);
         String draws = complaint == null ? largest.complaintOfDrawing(head, statement) : null;
@@ -193,8 +196,8 @@ final class StatementRunner implements AutoCloseable {
     }
 
     /**
-     * Whether it empties sqlite_sequence where that isn't there. A dump does so when its database once had an AUTOINCREMENT
-     * table, and is not to fail by it.
+     * Whether a statement empties a sqlite_sequence that doesn't exist. A dump has such a statement if its database
+     * once had an AUTOINCREMENT table, and must not fail because of it.
      */
     private boolean isOfNoSequence(SqlHead head) throws SQLException {
         return head.verb().equals("DELETE")
@@ -225,14 +228,14 @@ final class StatementRunner implements AutoCloseable {
         return complaint != null ? complaint : result;
     }
 
-    /** Runs it with other functions, where a text is too long for SQLite's own. */
+    /** Runs a statement, switching to replacement functions if a text is too long for SQLite's own. */
     private StatementResult run(Statement statement, SqlHead head) throws SQLException {
         boolean limited = false;
         if (isTransaction && texts.concern(statement.sql())) {
-            texts.replaceFunctions(); // a write that met the limit would end the transaction
+            texts.replaceFunctions(); // a write that hit the length limit would end the transaction
         } else if (!isTransaction) {
             if (texts.hasReplacedFunctions() && texts.concern(statement.sql())) {
-                writer.wear(); // the next one gets the fast ones again
+                writer.wear(); // so that the next connection has the fast built-in functions again
             }
             limited = texts.limit(statement.sql());
         }
@@ -246,7 +249,7 @@ final class StatementRunner implements AutoCloseable {
             } else if (!texts.isTooComplex(e)) {
                 throw e;
             } else if (!isTransaction) {
-                return TOO_HEAVY; // a plan without SQLite's LIKE must be no other entry's
+                return TOO_HEAVY; // no other entry may be planned without SQLite's own LIKE
             }
         } finally {
             texts.unlimit();
@@ -260,7 +263,10 @@ final class StatementRunner implements AutoCloseable {
         return once(statement, head);
     }
 
-    /** Prepares for long texts. To be called when {@link #LONG_TEXTS} was the result, before the command runs again. */
+    /**
+     * Installs the functions for long texts. Call this after a {@link #LONG_TEXTS} result, before rerunning the
+     * command.
+     */
     void takeLongTexts() throws SQLException {
         texts.replaceFunctions();
     }
@@ -280,7 +286,11 @@ final class StatementRunner implements AutoCloseable {
         }
     }
 
-    /** @throws SQLException a failure of the node */
+    /**
+     * Converts an exception into a statement's result.
+     *
+     * @throws SQLException if it is a failure of this node instead
+     */
     private StatementResult.Failed failure(SQLException e, SqlHead head) throws SQLException {
         if (OverridingFunction.isFault(e)) {
             throw e;
@@ -325,14 +335,14 @@ final class StatementRunner implements AutoCloseable {
         if (complaint != null) {
             return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
         }
-        // ALTER TABLE ADD CHECK has the column of a query that it runs within.
+        // ALTER TABLE ADD CHECK reports the column of a query that it runs internally.
         boolean answers = !cursor.columns().isEmpty() && !head.changesSchema();
         return answers
                 ? new StatementResult.Rows(cursor.columns(), rows, counts.rowsAffected(), counts.rowid())
                 : new StatementResult.Changed(counts.rowsAffected(), counts.rowid());
     }
 
-    /** Leaves the writer open. */
+    /** Releases this runner's resources, but leaves the writer open. */
     @Override
     public void close() throws SQLException {
         functions.close();

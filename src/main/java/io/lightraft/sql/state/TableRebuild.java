@@ -18,11 +18,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements that rebuild a table, run as with foreign keys off in a transaction that has them on. SQLite can't switch
- * them there, and its DROP TABLE would first delete each row, with all that refer to it.
+ * Runs the statements that rebuild a table as if foreign keys were off, in a transaction that has them on. SQLite can't
+ * switch them within a transaction, and its DROP TABLE would first delete each row, with all rows that refer to it.
  *
- * <p>It finds who refers to a table by the table's name. So the table gets another name first, by a change of the schema's
- * own rows; ALTER TABLE would make the others refer to the new name:
+ * <p>SQLite finds the referring tables by the table's name. So the table is renamed first, by editing the rows of the
+ * schema directly; ALTER TABLE would make the other tables refer to the new name:
  *
  * <pre>
  * user ◄── post     _lightraft_dropped   post ──► (user)     post ──► user, once the new table has the name
@@ -34,7 +34,9 @@ final class TableRebuild {
     private static final String AUTOMATIC_INDEX = "sqlite_autoindex_";
     private static final String READ_SCHEMA_ANEW = "PRAGMA writable_schema = RESET";
 
-    /** The tables that refer to another one, where only keys that are on make ALTER TABLE change them. */
+    /**
+     * Finds the tables that refer to a given one, if ALTER TABLE would change them only because foreign keys are on.
+     */
     private static final String REFERRING = "SELECT s.rowid, s.sql"
             + " FROM pragma_foreign_keys, pragma_legacy_alter_table, main.sqlite_schema AS s"
             + " WHERE foreign_keys AND legacy_alter_table AND s.type = 'table' AND s.name != ?1 COLLATE NOCASE"
@@ -49,21 +51,23 @@ final class TableRebuild {
         this.counts = counts;
     }
 
-    /** Runs one statement as the command's own. */
+    /** Runs one statement as part of the command. */
     interface Run {
         StatementResult run(Statement statement) throws SQLException;
     }
 
     /**
-     * What a statement drops, as SQLite's program for it says.
+     * The table that a statement drops, according to SQLite's program for it.
      *
      * @param schema main or temp
-     * @param table as it was spelled where it was created
-     * @param triggers on it, quoted, with the schema of each
+     * @param table the name as it was spelled when the table was created
+     * @param triggers the table's triggers, quoted and qualified with their schema
      */
     private record DroppedTable(String schema, String table, List<String> triggers) {}
 
-    /** Runs a statement behind PRAGMA foreign_keys=OFF, also one that drops or renames a table. */
+    /**
+     * Runs a statement as if {@code PRAGMA foreign_keys=OFF} were in effect, even one that drops or renames a table.
+     */
     StatementResult runWithKeysOff(Statement statement, SqlHead head, Run run) throws SQLException {
         return switch (head.verb()) {
             case "DROP" -> drop(statement, run);
@@ -73,8 +77,8 @@ final class TableRebuild {
     }
 
     /**
-     * Who refers to a table that is renamed goes on to name the old one, with {@code legacy_alter_table}. That is how a table
-     * is rebuilt whose old one is renamed first.
+     * Runs an ALTER TABLE. With {@code legacy_alter_table}, foreign keys keep naming the old table after a rename.
+     * Scripts that rebuild a table by first renaming the old one rely on that.
      */
     private StatementResult alter(Statement statement, SqlHead head, Run run) throws SQLException {
         Map<Long, String> referring = new TreeMap<>();
@@ -99,13 +103,13 @@ final class TableRebuild {
                         "UPDATE main.sqlite_schema SET sql = ? WHERE rowid = ?", table.getValue(), table.getKey());
             }
         } finally {
-            execute(READ_SCHEMA_ANEW); // which also ends that it is writable
+            execute(READ_SCHEMA_ANEW); // also turns writable_schema off
         }
         counts.forgetOwn();
         return result;
     }
 
-    /** Whether it renames the table, and not a column. */
+    /** Whether an ALTER TABLE renames the table, and not a column. */
     private static boolean isRename(String alter) {
         SqlLexer lexer = new SqlLexer(alter);
         Token token = lexer.next();
@@ -116,7 +120,7 @@ final class TableRebuild {
         return behind != null && behind.isWord("TO");
     }
 
-    /** Runs a DROP; one that is of no table, or of one that nobody refers to, or with keys off anyway, as it is. */
+    /** Runs a DROP. It runs unchanged unless it drops a table that foreign keys refer to, with foreign keys on. */
     private StatementResult drop(Statement drop, Run run) throws SQLException {
         DroppedTable dropped = dropped(drop.sql());
         if (dropped == null || !isReferredTo(dropped)) {
@@ -134,7 +138,7 @@ final class TableRebuild {
         } catch (SQLException e) {
             if (!SqlErrors.isUnreadableSchema(e)) {
                 throw e;
-            } // a table could be defined in a way that its new name doesn't fit
+            } // the table's definition may not work under its new name
             return new StatementResult.Failed(
                     SqlErrors.ERROR,
                     SqlErrors.message(e) + ": the table can't be dropped by itself in a transaction; send PRAGMA"
@@ -153,15 +157,17 @@ final class TableRebuild {
         } catch (SQLException e) {
             if (!SqlErrors.message(e).startsWith("no such savepoint")) {
                 throw e;
-            } // else the failure took the whole transaction with it, which the caller finds out as well
+            } // else the failure rolled back the whole transaction, which the caller will notice too
         } finally {
             if (!done) {
-                execute(READ_SCHEMA_ANEW); // SQLite doesn't know that it has changed
+                execute(READ_SCHEMA_ANEW); // SQLite doesn't know that the schema has changed
             }
         }
     }
 
-    /** Null for a view, a virtual table, what is no table, and a statement that SQLite refuses. */
+    /**
+     * Returns the table that a DROP removes. Null if that is not an ordinary table, or if SQLite refuses the statement.
+     */
     private @Nullable DroppedTable dropped(String sql) throws SQLException {
         DroppedTable dropped = null;
         List<String> triggers = new ArrayList<>();
@@ -196,7 +202,7 @@ final class TableRebuild {
                 > 0;
     }
 
-    /** Does away with all that DROP TABLE would look for by the old name, and gives the table the new one. */
+    /** Renames the table, after removing everything that DROP TABLE would look up by the old name. */
     private void rename(DroppedTable dropped) throws SQLException {
         String schema = dropped.schema + ".sqlite_schema";
         for (String trigger : dropped.triggers) {
@@ -229,8 +235,9 @@ final class TableRebuild {
     }
 
     /**
-     * The same table by the new name, also where its own columns are called by it, as in {@code CHECK(t.a > 0)}. It keeps
-     * its keys, as SQLite counts the rows that violate deferred ones: what its rows have added, they take away when they go.
+     * Returns a table's definition under the new name, including qualified columns as in {@code CHECK(t.a > 0)}. It
+     * keeps its foreign keys, because SQLite counts violations of deferred keys, and dropping the rows must lower that
+     * count.
      */
     private static String renamed(String create, String table) {
         List<Token> tokens = SqlLexer.tokens(create);
@@ -239,7 +246,7 @@ final class TableRebuild {
             columns++;
         }
         StringBuilder renamed = new StringBuilder(create);
-        for (int i = tokens.size() - 2; i > columns; i--) { // from behind, so that the places of the others stay
+        for (int i = tokens.size() - 2; i > columns; i--) { // backwards, so that earlier offsets stay valid
             Token name = tokens.get(i);
             if (tokens.get(i + 1).isOther('.') && name.text().equalsIgnoreCase(table)) {
                 renamed.replace(name.start(), name.end(), NAME);

@@ -10,8 +10,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk is too full for a new segment. Nothing was written yet, so the same may be tried again. (Later a full disk can't
- * matter: a segment has all its blocks before it is used.)
+ * The disk is too full for a new segment. Nothing has been written yet, so the write can be retried. A full disk can't
+ * matter later, because a segment has all its blocks before it is used.
  */
 public final class DiskFullException extends IOException {
 
@@ -22,26 +22,27 @@ public final class DiskFullException extends IOException {
         super(cause.getMessage(), cause);
     }
 
-    /** Returns the failure itself, or a {@code DiskFullException} if it means that. */
+    /** Returns a {@code DiskFullException} if the failure means a full disk, or else the failure itself. */
     static IOException of(IOException failure) {
         return meansFull(failure.getMessage()) ? new DiskFullException(failure) : failure;
     }
 
     /**
-     * There is no other way to tell: the JDK has no exception of its own for it. Its messages are the C library's, in the
-     * language of the process.
+     * Whether an error message means a full disk. The JDK has no exception type for that. Its messages come from the C
+     * library, in the language of the process.
      */
     static boolean meansFull(@Nullable String message) {
         String words = message == null ? "" : message.toLowerCase(Locale.ROOT);
         return words.contains(IN_ENGLISH) || words.contains(IN_THIS_LANGUAGE) || words.contains("quota");
     }
 
-    /** A device that is always full says it. */
+    /** Returns the "disk full" message in the language of the process, by writing to {@code /dev/full}. */
     private static String wordsOfThisLanguage() {
         try (FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
             full.write(ByteBuffer.allocate(1));
         } catch (IOException e) {
-            String words = e instanceof FileSystemException ? null : e.getMessage(); // of the write
+            // only if the write failed, not the open
+            String words = e instanceof FileSystemException ? null : e.getMessage();
             return words == null ? IN_ENGLISH : words.toLowerCase(Locale.ROOT);
         }
         return IN_ENGLISH;

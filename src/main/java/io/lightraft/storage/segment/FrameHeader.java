@@ -5,17 +5,17 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a frame. A frame is one batch: what one write and one fsync made durable. Its body is a list of
- * {@link FrameItems}.
+ * The header of a frame. A frame is one batch: what one write and one fsync made durable. Its body is a list of {@link
+ * FrameItems}.
  *
- * <p>The checksum covers the segment's salt and the rest of the head; through {@code bodyChecksum} and
- * {@code previous} it covers the body and all frames before. So a head can be told from chance bytes wherever it
- * stands, and one of batch n + 1 proves that the fsync of batch n had returned.
+ * <p>The checksum covers the segment's salt and the rest of the header. Through {@code bodyChecksum} and {@code
+ * previous} it also covers the body and all earlier frames. So a header can be told from random bytes at any offset,
+ * and a header of batch n + 1 proves that the fsync of batch n had returned.
  *
- * @param checksum this frame's, which the next one is chained to
- * @param previous the checksum of the frame before
- * @param length of the body, at least 1
- * @param batch counts the batches of the log without gaps
+ * @param checksum the checksum of this frame, which the next frame is chained to
+ * @param previous the checksum of the previous frame
+ * @param length the length of the body, at least 1
+ * @param batch the number of the batch; batches are numbered without gaps
  */
 public record FrameHeader(int checksum, int bodyChecksum, int previous, int length, long batch) {
 
@@ -24,7 +24,10 @@ public record FrameHeader(int checksum, int bodyChecksum, int previous, int leng
     private static final int CRC_BYTES = 4;
     private static final int BATCH_OFFSET = 16;
 
-    /** Puts the head before the body that {@code frame} already holds from {@link #BYTES} to its limit. */
+    /**
+     * Writes the header into {@code frame}, which already holds the body from {@link #BYTES} to its limit. Returns the
+     * frame's checksum.
+     */
     public static int seal(ByteBuffer frame, long salt, int previous, long batch) {
         int length = frame.limit() - BYTES;
         frame.putInt(4, checksum(frame.array(), BYTES, length));
@@ -36,7 +39,7 @@ public record FrameHeader(int checksum, int bodyChecksum, int previous, int leng
         return checksum;
     }
 
-    /** The head at {@code position} of an array-backed buffer, or null when there is none. */
+    /** Returns the header at {@code position} of an array-backed buffer, or null if there is no valid one. */
     public static @Nullable FrameHeader decode(ByteBuffer buffer, int position, long salt) {
         int checksum = buffer.getInt(position);
         int length = buffer.getInt(position + 12);
@@ -51,7 +54,7 @@ public record FrameHeader(int checksum, int bodyChecksum, int previous, int leng
                 buffer.getLong(position + BATCH_OFFSET));
     }
 
-    /** A cheap look, for a search at every byte: what would be the batch number of a head at {@code position}. */
+    /** Returns the batch number that a header at {@code position} would have. Cheap enough to try at every byte. */
     static long peekBatch(ByteBuffer buffer, int position) {
         return buffer.getLong(position + BATCH_OFFSET);
     }

@@ -22,15 +22,15 @@ public final class FrameItems {
     static final int SEAL_BYTES = 1;
     public static final int ENTRY_HEAD_BYTES = 1 + 1 + 2 * Long.BYTES + Integer.BYTES;
 
-    /** Reads a body; items come in the order in which they were written. */
+    /** Receives the items of a body, in the order in which they were written. */
     public interface Reader {
 
         default void hardState(HardState hardState) {}
 
-        /** Entries at and after its index that came before it no longer hold. */
+        /** Receives an entry, which replaces any earlier entries at or after its index. */
         void entry(Entry entry);
 
-        /** The log holds nothing and goes on after {@code point}. */
+        /** Receives a restart: the log is emptied, and continues after {@code point}. */
         default void restart(LogPoint point) {}
 
         default void compaction(LogPoint point) {}
@@ -41,7 +41,11 @@ public final class FrameItems {
 
     private FrameItems() {}
 
-    /** @throws RuntimeException of some kind when the body, though its checksum is right, makes no sense */
+    /**
+     * Passes each item of a body to a reader.
+     *
+     * @throws RuntimeException of any kind if the body is malformed although its checksum is right
+     */
     public static void read(ByteBuffer body, Reader reader) {
         while (body.hasRemaining()) {
             byte kind = body.get();

@@ -22,7 +22,10 @@ public final class LogBatch {
         return frame.position();
     }
 
-    /** The first of the entries in here that hold, 0 when there is none. They reach to {@link #lastIndex}. */
+    /**
+     * Returns the index of the first entry in this batch that has not been replaced, or 0 if there is none. The entries
+     * run to {@link #lastIndex}.
+     */
     public long firstIndex() {
         return firstIndex;
     }
@@ -68,7 +71,7 @@ public final class LogBatch {
         ensureCapacity(FrameItems.SEAL_BYTES).put(FrameItems.SEAL);
     }
 
-    /** The frame without its head, ready for {@link FrameHeader#seal}. */
+    /** Returns the frame with its header still blank, ready for {@link FrameHeader#seal}. */
     public ByteBuffer frame() {
         return frame.duplicate().flip();
     }

@@ -11,20 +11,24 @@ import java.util.List;
  */
 public interface LogFiles extends Closeable {
 
-    /** How messages name a file (its whole path), or the directory itself for {@code ""}. */
+    /** Returns the full path of a file for use in messages, or that of the directory for {@code ""}. */
     String describe(String name);
 
     List<String> list() throws IOException;
 
-    /** @throws IOException also when the file exists */
+    /**
+     * Creates and opens a new file.
+     *
+     * @throws IOException also if the file already exists
+     */
     OpenFile create(String name) throws IOException;
 
     OpenFile open(String name) throws IOException;
 
-    /** Replaces {@code to} when it exists. Durable after {@link #syncDirectory}. */
+    /** Renames a file, replacing {@code to} if it exists. Durable after {@link #syncDirectory}. */
     void rename(String from, String to) throws IOException;
 
-    /** Durable after {@link #syncDirectory}. */
+    /** Deletes a file. Durable after {@link #syncDirectory}. */
     void delete(String name) throws IOException;
 
     /** Makes creations, renames and deletions durable. */

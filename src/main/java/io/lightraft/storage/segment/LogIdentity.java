@@ -1,7 +1,7 @@
 package io.lightraft.storage.segment;
 
 /**
- * The cluster and the node that a log belongs to. Stands in the header of every segment, and is checked at the start.
+ * The cluster and the node that a log belongs to. Stored in the header of every segment, and checked at startup.
  *
  * @param nodeId the node's index as people write it: "0"
  */

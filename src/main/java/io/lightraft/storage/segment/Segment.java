@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** An open segment file: a {@link SegmentHeader}, then frames, then zeros up to the end of the file. */
 public record Segment(SegmentHeader header, String name, LogFiles.OpenFile file) {
 
-    /** Files under such a name are not finished, and hold nothing. */
+    /** The suffix of segment files that are still being created. They hold no data. */
     public static final String UNFINISHED_SUFFIX = ".tmp";
 
     private static final Pattern NAME = Pattern.compile("\\d{16}\\.log");
@@ -28,7 +28,7 @@ public record Segment(SegmentHeader header, String name, LogFiles.OpenFile file)
         return header.number();
     }
 
-    /** Segment number and offset in one long. */
+    /** Packs this segment's number and an offset into one long. */
     public long location(long offset) {
         return number() << OFFSET_BITS | offset;
     }

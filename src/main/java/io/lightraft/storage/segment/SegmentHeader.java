@@ -6,18 +6,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * The first block of a segment file. It is written and synced before the file gets its name, so a named segment with a
- * damaged header is damage, never a torn write.
+ * The first block of a segment file. It is written and synced before the file gets its name, so a bad header in a named
+ * segment is always damage, never a torn write.
  *
  * <p>All numbers are big-endian. In every format version the block is {@link #BYTES} long and begins with its CRC32C
- * (over all that follows in the block), the magic number and the version; what follows is version 1's.
+ * (over the rest of the block), the magic number and the version. The remaining fields are those of version 1.
  *
- * @param number counts the segments from 1, without gaps
- * @param fileBytes how long the file is from the start on; a shorter file was cut off later
- * @param before what the log amounts to at the end of the segment before
- * @param lastBatch the number of the last batch in the segment before
+ * @param number the number of the segment, counted from 1 without gaps
+ * @param fileBytes the length that the file was created with; a shorter file was truncated later
+ * @param before the state of the log at the end of the previous segment
+ * @param lastBatch the number of the last batch in the previous segment
  * @param chain the checksum of that batch, which the first batch here is chained to
- * @param salt random; goes into every checksum of the segment, so that no bytes from elsewhere pass for its own
+ * @param salt a random number that goes into every checksum of the segment, so that bytes from elsewhere never look
+ *     valid
  */
 public record SegmentHeader(
         long number, long fileBytes, LogIdentity identity, DurableState before, long lastBatch, int chain, long salt) {
@@ -45,7 +46,11 @@ public record SegmentHeader(
         return block;
     }
 
-    /** @param file how messages name the file */
+    /**
+     * Decodes and checks a header block.
+     *
+     * @param file the name of the file, for error messages
+     */
     public static SegmentHeader decode(ByteBuffer block, String file) {
         if (block.getInt(0) != checksum(block)) {
             throw StorageException.Damaged.at(file, 0, "the segment's header is damaged");

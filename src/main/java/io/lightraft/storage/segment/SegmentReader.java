@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the frames of one segment through a window that moves forward. For one thread. */
+/** Reads the frames of one segment through a sliding window. Not thread-safe. */
 public final class SegmentReader {
 
     private final Segment segment;
@@ -21,7 +21,9 @@ public final class SegmentReader {
         this.windowBytes = windowBytes;
     }
 
-    /** The head at {@code offset}, or null when none is there or its body would pass the end of the file. */
+    /**
+     * Returns the frame header at {@code offset}, or null if there is none or its body would pass the end of the file.
+     */
     @Nullable
     public FrameHeader header(long offset) throws IOException {
         if (offset + FrameHeader.BYTES > fileBytes()) {
@@ -33,7 +35,7 @@ public final class SegmentReader {
         return header == null || offset + FrameHeader.BYTES + header.length() > fileBytes() ? null : header;
     }
 
-    /** The body behind a head, or null when it is damaged. Valid until the next call. */
+    /** Returns the body of the frame at {@code offset}, or null if it is damaged. Valid until the next call. */
     @Nullable
     public ByteBuffer body(FrameHeader header, long offset) throws IOException {
         int position = load(offset + FrameHeader.BYTES, header.length());
@@ -43,12 +45,12 @@ public final class SegmentReader {
         return window.slice(position, header.length());
     }
 
-    /** Whether a head of batch {@code least} or later begins anywhere from {@code from} to {@code to}. */
+    /** Whether a header of batch {@code least} or later begins anywhere from {@code from} to {@code to}. */
     public boolean hasHeaderOfBatch(long least, long from, long to) throws IOException {
         for (long offset = from; offset <= to && offset + FrameHeader.BYTES <= fileBytes(); offset++) {
             int position = load(offset, FrameHeader.BYTES);
             long batch = FrameHeader.peekBatch(window, position);
-            // A segment can't hold more batches than bytes; that spares most checksums.
+            // A segment can't hold more batches than bytes; this test avoids most checksums.
             if (batch >= least
                     && batch < least + fileBytes()
                     && FrameHeader.decode(window, position, segment.header().salt()) != null) {
@@ -65,7 +67,7 @@ public final class SegmentReader {
         for (long offset = from; offset < fileBytes(); offset += windowBytes) {
             int count = (int) Math.min(windowBytes, fileBytes() - offset);
             int start = load(offset, count);
-            // Mostly the rest of the file is empty, and a node that starts is waited for.
+            // Compare in bulk: the rest of the file is usually all zeros, and startup should be fast.
             if (!Arrays.equals(window.array(), start, start + count, zeros, 0, count)) {
                 int set = start + count - 1;
                 while (window.get(set) == 0) {
@@ -81,7 +83,7 @@ public final class SegmentReader {
         return segment.header().fileBytes();
     }
 
-    /** Sees to it that the window holds {@code count} bytes from {@code offset} on; answers where in it. */
+    /** Makes the window hold {@code count} bytes from {@code offset} on, and returns their position in the window. */
     private int load(long offset, int count) throws IOException {
         if (offset < windowStart || offset + count > windowStart + window.limit()) {
             int bytes = (int) Math.min(Math.max(count, windowBytes), fileBytes() - offset);

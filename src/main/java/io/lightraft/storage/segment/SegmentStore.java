@@ -52,7 +52,7 @@ public final class SegmentStore {
         segments.put(segment.number(), segment);
     }
 
-    /** In the order of their numbers. */
+    /** Returns all segments, in the order of their numbers. */
     public Collection<Segment> all() {
         return segments.values();
     }
@@ -66,8 +66,8 @@ public final class SegmentStore {
     }
 
     /**
-     * A new segment of {@code leastBytes} or more, durable with its header and its name. Its blocks are allocated by
-     * writing zeros, so that neither a full disk nor a change of the file's size can get in the way of a batch.
+     * Creates a segment of at least {@code leastBytes}, and makes its header and its name durable. Its blocks are
+     * allocated by writing zeros, so that a batch never meets a full disk or changes the file's size.
      *
      * @param header makes the header for a file of the given size
      */
@@ -92,7 +92,7 @@ public final class SegmentStore {
         }
     }
 
-    /** Whether {@link #prepare} should be called soon; answers yes once. */
+    /** Whether the caller should run {@link #prepare} soon. Returns true only once per preparation. */
     public boolean claimPreparation() {
         return prepared.get() == null && preparing.compareAndSet(false, true);
     }
@@ -124,7 +124,7 @@ public final class SegmentStore {
                 files.syncDirectory();
                 segments.remove(segment.number());
             } catch (IOException e) {
-                // It stays, and goes at the next start.
+                // The file stays, and is deleted at the next start.
                 log.warn("can't delete {}: {}", describe(segment), e.getMessage());
                 return;
             }

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 
 /**
- * Writes frames at the end of the log, and begins a new segment where one doesn't fit: a frame never crosses a
- * boundary. Storage thread only; of no use after an exception.
+ * Writes frames at the end of the log. Starts a new segment if a frame doesn't fit, so a frame never spans two
+ * segments. Storage thread only. Unusable after any exception but {@link DiskFullException}.
  */
 public final class SegmentWriter {
 
@@ -20,7 +20,11 @@ public final class SegmentWriter {
     private long lastBatch;
     private int chain;
 
-    /** @param position where the next frame goes, in {@code tail} */
+    /**
+     * Continues an existing log.
+     *
+     * @param position the offset in {@code tail} at which the next frame goes
+     */
     public SegmentWriter(
             SegmentStore store, LogIdentity identity, Segment tail, long position, long lastBatch, int chain) {
         this.store = store;
@@ -31,7 +35,7 @@ public final class SegmentWriter {
         this.chain = chain;
     }
 
-    /** Begins a log that holds nothing. */
+    /** Creates the first segment of an empty log, and returns its writer. */
     public static SegmentWriter first(SegmentStore store, LogIdentity identity) throws IOException {
         long salt = new SecureRandom().nextLong();
         Segment tail = store.create(
@@ -42,8 +46,8 @@ public final class SegmentWriter {
     /**
      * Makes a batch durable.
      *
-     * @param before what the log amounts to without the batch
-     * @return where the frame is, see {@link Segment#location}
+     * @param before the state of the log before the batch
+     * @return the location of the frame, see {@link Segment#location}
      */
     public long write(LogBatch batch, DurableState before) throws IOException {
         if (position + batch.frameBytes() + SEAL_FRAME_BYTES > tail.header().fileBytes()) {
@@ -68,7 +72,7 @@ public final class SegmentWriter {
         Segment next = store.create(
                 bytes -> new SegmentHeader(tail.number() + 1, bytes, identity, before, lastBatch, chain, salt),
                 SegmentHeader.BYTES + frameBytes + SEAL_FRAME_BYTES);
-        // So a start finds out when the next segment is missing.
+        // Seal the old segment, so that recovery notices if the next one is missing.
         int chainBeforeSeal = chain;
         LogBatch seal = new LogBatch();
         seal.seal();

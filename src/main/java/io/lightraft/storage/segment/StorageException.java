@@ -56,7 +56,9 @@ public abstract sealed class StorageException extends RuntimeException {
             super(message, cause);
         }
 
-        /** The cause's own words are added to {@code what}, and for a full disk what helps. */
+        /**
+         * Creates a failure whose message is {@code what} plus the cause's message, with advice if the disk is full.
+         */
         public static Failed of(String what, Throwable cause) {
             String reason = reasonOf(cause);
             String remedy = DiskFullException.meansFull(reason) ? "; make room and start the node again" : "";
@@ -64,7 +66,7 @@ public abstract sealed class StorageException extends RuntimeException {
         }
 
         private static String reasonOf(Throwable cause) {
-            // The JDK's message is the bare path where it knows no more than the exception's type says.
+            // The JDK's message is just the path when the exception's type is all that it knows.
             if (cause instanceof AccessDeniedException) {
                 return "permission denied";
             }
