@@ -5,10 +5,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Reads the bodies of HTTP requests, within a length and within the node's memory. Thread-safe. */
+/** Reads the bodies of HTTP requests, limited by a maximum length and by the node's memory. Thread-safe. */
 public final class BodyReader {
 
-    /** The message says how long a body may be. */
+    /** Thrown when a request body is too long. The message names the limit. */
     public static final class TooLong extends RuntimeException {
         private TooLong(int maxBytes) {
             super(
@@ -29,12 +29,16 @@ public final class BodyReader {
         this.memory = memory;
     }
 
-    /** What a body takes of the node's memory, until the request is answered. */
+    /** Returns a share of the node's memory for one body. Close it when the request is answered. */
     public RequestMemory.Share share(Duration timeout) {
         return memory.share(timeout);
     }
 
-    /** @throws TooLong before more than that is in memory */
+    /**
+     * Reads the whole body, and claims the memory for it from the share.
+     *
+     * @throws TooLong if the body is longer than the limit, before all of it is in memory
+     */
     public byte[] read(HttpServletRequest request, RequestMemory.Share share) throws IOException {
         long announced = request.getContentLengthLong();
         if (announced > maxBytes) {

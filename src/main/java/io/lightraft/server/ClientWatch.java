@@ -19,18 +19,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cancels statements whose clients have disconnected: they could run for minutes and keep others from writing. The servlet
- * API can't tell that, so this is a valve of Tomcat. A client that has closed its sending side counts as gone, too.
- * Thread-safe.
+ * Cancels statements whose clients have disconnected: they could run for minutes and keep others from writing. The
+ * servlet API can't detect a disconnect, so this is a Tomcat valve. A client that has closed its sending side counts as
+ * gone, too. Thread-safe.
  */
 public final class ClientWatch extends ValveBase implements AutoCloseable {
 
     private static final String ATTRIBUTE = ClientWatch.class.getName();
     private static final long POLL_MILLIS = 1_000;
-    /** Fewer than the port has threads: a node that waits for a leader still has to tell how it is. */
+    /**
+     * How many requests may be watched at once. It is less than the port has threads, so that a node that waits for a
+     * leader can still report its status.
+     */
     private static final int MAX_ANSWERS = 900;
 
-    /** Tomcat's sign for it, behind a whole request. More would be the next one, of a client that doesn't wait. */
+    /**
+     * What Tomcat reports as available when the connection has ended after a complete request. More bytes would be the
+     * next request of a client that doesn't wait for answers.
+     */
     private static final int END_OF_CONNECTION = 1;
 
     private static final Logger log = LoggerFactory.getLogger(ClientWatch.class);
@@ -51,7 +57,11 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
         this(MAX_ANSWERS);
     }
 
-    /** @param maxAnswers how many requests may be watched at once */
+    /**
+     * Creates a watch with a custom limit.
+     *
+     * @param maxAnswers how many requests may be watched at once
+     */
     public ClientWatch(int maxAnswers) {
         super(true);
         this.maxAnswers = maxAnswers;
@@ -65,16 +75,20 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     }
 
     /**
-     * Watches while a request is being answered, once its body is read.
+     * Watches the client while its request is being answered. Call this after the body has been read.
      *
-     * @param gone called on a thread of its own, again and again until the request is answered
-     * @return to be run when it is
+     * @param gone called on the watch's thread once the client is gone, repeatedly until the request is answered
+     * @return an action that ends the watching; run it when the request is answered
      */
     public Runnable watch(HttpServletRequest request, Runnable gone) {
         return watch(request, gone, () -> {});
     }
 
-    /** @param meanwhile called by the same thread once a second, for what else may keep an answer from coming */
+    /**
+     * Watches the client, and also runs a periodic check.
+     *
+     * @param meanwhile called on the watch's thread once a second, to check what else may hold up the answer
+     */
     public Runnable watch(HttpServletRequest request, Runnable gone, Runnable meanwhile) {
         if (!(request.getAttribute(ATTRIBUTE) instanceof org.apache.coyote.Request connection)) {
             return () -> {};
@@ -88,9 +102,10 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     }
 
     /**
-     * To be called before a request begins something. Others wait for what has begun, so that has to go on.
+     * Checks that this node can take one more request. Call this only before starting new work: work that has begun
+     * must go on, as others wait for it.
      *
-     * @throws ReplicaException.Busy when too many requests are being answered, and nothing was done
+     * @throws ReplicaException.Busy if too many requests are being answered; nothing was done
      */
     public void checkRoom() {
         if (answers.size() >= maxAnswers) {
@@ -99,13 +114,13 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
         }
     }
 
-    /** Whether the client of a request has hung up. To be asked by the thread that answers it. */
+    /** Whether the client of a request has hung up. Call this on the thread that answers the request. */
     public boolean isGone(HttpServletRequest request) {
         if (!(request.getAttribute(ATTRIBUTE) instanceof org.apache.coyote.Request connection)) {
             return false;
         }
         try {
-            // Tomcat's own threads would wait a moment for the next request.
+            // On one of Tomcat's own threads this check would wait a moment for the next request.
             return looks.submit(() -> isGone(connection)).get();
         } catch (ExecutionException | RejectedExecutionException e) {
             return false;
@@ -157,7 +172,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
             return isGone(connection);
         }
 
-        /** The connection is Tomcat's again. */
+        /** Stops the checks, as the connection belongs to Tomcat again. */
         synchronized void end() {
             ended = true;
         }

@@ -32,9 +32,9 @@ public final class DurationText {
     private DurationText() {}
 
     /**
-     * Reads what rqlite's clients send, who write it as Go does.
+     * Parses a duration in Go's format, which rqlite's clients send.
      *
-     * @return null when {@code text} is no duration, or one of more than 2^63 nanoseconds
+     * @return null if {@code text} is not a duration, or is longer than 2^63 nanoseconds
      */
     public static @Nullable Duration parse(String text) {
         if (text.length() > MAX_LENGTH || !WHOLE.matcher(text).matches()) {
@@ -53,7 +53,10 @@ public final class DurationText {
         return text.startsWith("-") ? duration.negated() : duration;
     }
 
-    /** The same where a number without a unit means seconds, and letters may be large: everywhere but at rqlite's paths. */
+    /**
+     * Like {@link #parse}, but a number without a unit means seconds, and case is ignored. Used everywhere except on
+     * rqlite's paths.
+     */
     public static @Nullable Duration parseOrSeconds(String text) {
         return parse(SECONDS.matcher(text).matches() ? text + "s" : text.toLowerCase(Locale.ROOT));
     }

@@ -18,12 +18,16 @@ public final class NodeClient {
     private final @Nullable Tls tls;
     private @Nullable HttpClient http;
 
-    /** @param tls of the http ports; null when they are not encrypted */
+    /**
+     * Creates a client for the http ports of other nodes.
+     *
+     * @param tls the TLS setup of the http ports; null if they are not encrypted
+     */
     public NodeClient(@Nullable Tls tls) {
         this.tls = tls;
     }
 
-    /** Made when it is needed: few nodes are asked for what another has, and it would hold up their start. */
+    /** Returns the HTTP client. It is created on first use: few nodes need it, and it would slow down their start. */
     public synchronized HttpClient http() {
         if (http == null) {
             HttpClient.Builder builder =
@@ -33,7 +37,7 @@ public final class NodeClient {
         return http;
     }
 
-    /** The same path with the same parameters at another node, for the same user. */
+    /** Begins a request to another node, with the same path, parameters and credentials as the given one. */
     public HttpRequest.Builder toSamePath(String address, HttpServletRequest request) {
         String query = request.getQueryString();
         HttpRequest.Builder forwarded = HttpRequest.newBuilder(URI.create((tls == null ? "http://" : "https://")
@@ -44,7 +48,7 @@ public final class NodeClient {
         return authorization == null ? forwarded : forwarded.header(AUTHORIZATION, authorization);
     }
 
-    /** Why a node was not asked, as its certificate is refused; in words, without a full stop. */
+    /** Explains why another node's certificate was refused. The text has no final full stop. */
     public static String reason(SSLHandshakeException failure) {
         return CertificateFailure.reason(failure, "Check ca in [clientTls]");
     }

@@ -10,10 +10,12 @@ import java.time.Duration;
  */
 public final class RequestMemory {
 
-    /** Heap that one byte of a request takes at worst, on the node where it came in and on each that applies it. */
+    /**
+     * The most heap that one byte of a request takes, on the node that received it and on each node that applies it.
+     */
     private static final int HEAP_BYTES_PER_BYTE = 10;
 
-    /** Shorter requests aren't counted: there are never more of them at once than threads. */
+    /** Requests up to this size aren't counted: the number of threads already limits how many there are. */
     private static final int FREE_BYTES = 64 << 10;
 
     private final long bytes;
@@ -21,34 +23,38 @@ public final class RequestMemory {
     /** Whether a request that holds some memory waits for more. */
     private boolean growing;
 
-    /** @param bytes of all requests at once */
+    /**
+     * Creates a limit.
+     *
+     * @param bytes the most bytes that all requests together may have in memory
+     */
     public RequestMemory(long bytes) {
         this.bytes = bytes;
         free = bytes;
     }
 
-    /** The limit that fits this process's heap, in which so many nodes run. */
+    /** Returns the limit that fits this process's heap, given how many nodes run in it. */
     public static RequestMemory ofHeap(int nodes) {
         return ofHeap(nodes, Runtime.getRuntime().maxMemory());
     }
 
-    /** The same of a part of the heap. */
+    /** Returns the limit that fits the given amount of heap, given how many nodes share it. */
     public static RequestMemory ofHeap(int nodes, long heapBytes) {
         return new RequestMemory(heapBytes / (HEAP_BYTES_PER_BYTE * (1L + nodes)));
     }
 
     /**
-     * For one request, to be closed when it is answered.
+     * Returns an empty share for one request. Close it when the request is answered.
      *
-     * @param timeout how long it may wait for others to end, in all
+     * @param timeout how long the request may wait for memory, in total
      */
     public Share share(Duration timeout) {
         return new Share(Deadline.in(timeout));
     }
 
     /**
-     * Two requests that hold some memory and wait for more could wait for each other. So only one may, and it comes
-     * before those that hold nothing yet.
+     * Waits for memory and takes it. Two requests that hold some memory and wait for more could deadlock. So only one
+     * may do that, and it comes before the requests that hold nothing yet.
      */
     private synchronized void acquire(long more, boolean holds, Deadline deadline) throws InterruptedException {
         boolean grows = holds && free < more;
@@ -95,11 +101,12 @@ public final class RequestMemory {
         }
 
         /**
-         * To be called before so many bytes of the request are in memory; waits until others have ended.
+         * Claims memory for the request, and waits for other requests to end if necessary. Call this before the bytes
+         * are in memory.
          *
-         * @param total bytes of the request
-         * @throws ReplicaException.Busy when there was no room in time
-         * @throws ReplicaException.Rejected when there never will be
+         * @param total how many bytes the request needs in all
+         * @throws ReplicaException.Busy if the memory did not become free in time
+         * @throws ReplicaException.Rejected if the request needs more than the whole limit
          */
         public void growTo(long total) {
             if (total <= FREE_BYTES || total <= taken) {

@@ -1,4 +1,4 @@
-/** What the ports for clients have in common: memory for requests, clients that are gone, durations. */
+/** What the client ports share: a memory limit for requests, detecting disconnected clients, parsing durations. */
 @NullMarked
 package io.lightraft.server;
 

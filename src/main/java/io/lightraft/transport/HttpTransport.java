@@ -38,10 +38,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends frames to other nodes over long-lived HTTP requests: two endless {@code POST /raft/stream} to each peer, one per
- * {@link Lane}, with a line of JSON per frame. {@link RaftStreamServlet} receives those of the peers.
+ * Sends frames to other nodes over long-lived HTTP requests: two endless {@code POST /raft/stream} to each peer, one
+ * per {@link Lane}, with a line of JSON per frame. {@link RaftStreamServlet} receives the peers' streams.
  *
- * <p>Nothing is sent or taken before {@link #start}; nothing after {@link #close}.
+ * <p>Nothing is sent or received before {@link #start} or after {@link #close}.
  */
 public final class HttpTransport implements Transport {
 
@@ -63,7 +63,11 @@ public final class HttpTransport implements Transport {
     private volatile @Nullable FrameHandler handler;
     private volatile boolean closed;
 
-    /** @param tls null where nobody else can reach the ports of the nodes */
+    /**
+     * Creates a transport that is not started yet.
+     *
+     * @param tls encrypts the connections; null for plain HTTP, where nobody else can reach the nodes' ports
+     */
     public HttpTransport(TransportConfig config, @Nullable Tls tls) {
         this.config = config;
         inbound = new InboundStreams(config.electionTimeoutMillis());
@@ -90,10 +94,10 @@ public final class HttpTransport implements Transport {
         try {
             builder.fastFallback(false);
         } catch (NoSuchMethodError e) {
-            // An application may have brought version 4, which does no such thing.
+            // An application may bring OkHttp 4, which has no fast fallback.
         }
         if (tls == null) {
-            // Otherwise it reads all certificates of the system, while a node that starts is waited for.
+            // Otherwise OkHttp loads all of the system's certificates, which delays the node's start.
             builder.connectionSpecs(List.of(ConnectionSpec.CLEARTEXT));
         } else {
             encrypt(builder, tls);
@@ -115,7 +119,7 @@ public final class HttpTransport implements Transport {
         });
     }
 
-    /** Begins to connect to the peers and to take their streams. */
+    /** Begins to connect to the peers and to accept their streams. */
     public void start(FrameHandler frameHandler) {
         synchronized (lifecycle) {
             if (handler != null) {
@@ -124,7 +128,7 @@ public final class HttpTransport implements Transport {
             if (!closed) {
                 connect(frameHandler);
             }
-            // Only now streams are taken: before, every peer would be refused as unknown.
+            // Accept streams only from now on: earlier, every peer would be refused as unknown.
             handler = frameHandler;
         }
     }
@@ -138,9 +142,10 @@ public final class HttpTransport implements Transport {
     }
 
     /**
-     * Asks a peer something that is no frame, and waits for the answer; {@link PeerCallServlet} takes it.
+     * Sends a single request to a peer, outside the streams, and waits for the answer. {@link PeerCallServlet} receives
+     * it.
      *
-     * @throws IOException when there is no answer in time; the question may have arrived all the same
+     * @throws IOException if there is no answer in time; the request may still have arrived
      */
     public byte[] call(long to, String path, byte[] json, Duration timeout) throws IOException {
         PeerLink link = links.get(to);
@@ -229,7 +234,7 @@ public final class HttpTransport implements Transport {
         return closed;
     }
 
-    /** Whether a request is from a peer and for this node. */
+    /** Checks that a request is from a peer and for this node, and returns the link to that peer. */
     PeerLink check(String clusterName, long from, long to, String lineage) throws PeerRefusedException {
         if (closed) {
             throw new PeerRefusedException(503, "the node is stopping");
@@ -264,12 +269,12 @@ public final class HttpTransport implements Transport {
         return link;
     }
 
-    /** The alarm when a node with data of another cluster calls; see {@link OtherClusters#alarm}. */
+    /** Returns the alarm about calls from nodes of another cluster, or null; see {@link OtherClusters#alarm}. */
     public @Nullable String otherClusters() {
         return otherClusters.alarm();
     }
 
-    /** Sends snapshots beside the streams, which they would hold up. */
+    /** Returns a sender for snapshots. It doesn't use the streams, as snapshots would hold them up. */
     public SnapshotSender snapshotSender() {
         return new HttpSnapshotSender(config, codec, client, id -> {
             PeerLink link = links.get(id);
@@ -299,7 +304,7 @@ public final class HttpTransport implements Transport {
     }
 
     /**
-     * Called when a stream that {@link #open} gave is not read any more.
+     * Called when a stream from {@link #open} is no longer read.
      *
      * @param byPeer whether it broke at the other end, which may mean that the peer has died
      */

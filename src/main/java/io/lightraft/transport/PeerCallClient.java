@@ -25,7 +25,9 @@ final class PeerCallClient {
     private final TransportConfig config;
     private final OkHttpClient client;
 
-    /** @param streams the client of the streams, whose sockets and threads are set up as here */
+    /**
+     * @param streams the client of the streams, whose socket and thread settings this client shares
+     */
     PeerCallClient(TransportConfig config, OkHttpClient streams) {
         this.config = config;
         this.client = streams.newBuilder()
@@ -54,9 +56,7 @@ final class PeerCallClient {
         }
     }
 
-    /**
-     * Closes connections without a request: their other end may be gone unnoticed, and the next request would wait there.
-     */
+    /** Closes idle connections: their other end may have gone unnoticed, and the next request would hang on them. */
     void closeIdle() {
         client.connectionPool().evictAll();
     }

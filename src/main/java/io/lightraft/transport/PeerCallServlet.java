@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerCallServlet extends HttpServlet {
 
-    /** Statements of transactions, which run on the leader. */
+    /** The path for the statements of transactions, which run on the leader. */
     public static final String TRANSACTION = "/raft/transaction";
 
     private static final Logger log = LoggerFactory.getLogger(PeerCallServlet.class);
@@ -32,9 +32,9 @@ public final class PeerCallServlet extends HttpServlet {
     }
 
     /**
-     * A kind of question.
+     * A kind of question, and its handler.
      *
-     * @param path below {@code /raft/}; a node that doesn't know it answers 404
+     * @param path a path below {@code /raft/}; a node that doesn't know it answers 404
      */
     public record Question(String path, Handler handler) {}
 
@@ -90,7 +90,7 @@ public final class PeerCallServlet extends HttpServlet {
         } catch (IOException e) {
             log.debug("A question of a peer could not be answered: {}", e.toString());
             response.setStatus(HttpServletResponse.SC_BAD_REQUEST);
-        } catch (RuntimeException | Error e) { // an answer without content would count as one that was lost
+        } catch (RuntimeException | Error e) { // without an error status, the empty answer would count as a lost one
             log.error("A question of a peer failed", e);
             response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
         } finally {

@@ -30,7 +30,7 @@ public final class RaftSnapshotServlet extends HttpServlet {
     private static final Logger log = LoggerFactory.getLogger(RaftSnapshotServlet.class);
     private static final int MAX_PART_BYTES = 8 << 20;
 
-    /** Left free for the log and the state, which matter more than a snapshot. */
+    /** Disk space that is left free for the log and the database, which matter more than a snapshot. */
     private static final long SPARE_BYTES = 4 << 20;
 
     private final transient HttpTransport transport;
@@ -45,7 +45,7 @@ public final class RaftSnapshotServlet extends HttpServlet {
     /** The newest term of any sender. */
     private long term;
 
-    /** The sender tries again and again; the same reason is told once. */
+    /** The reason of the last refusal. The sender keeps retrying, so a repeated reason is logged only once. */
     private volatile String lastRefusal = "";
 
     public RaftSnapshotServlet(HttpTransport transport, SnapshotReceiver receiver) {
@@ -99,7 +99,7 @@ public final class RaftSnapshotServlet extends HttpServlet {
         }
         term = message.term();
         Path staged = receiver.staging(message);
-        // Not by its leader or term: another leader's copy of the same index is another file, by its checksum.
+        // The name has no leader or term: the checksum distinguishes another leader's copy of the same index.
         String name = message.snapshot().metadata().index() + "/" + head.fileBytes() + "/" + head.fileCrc();
         if (!name.equals(current) || !Files.exists(staged) || Files.size(staged) != have) {
             Files.deleteIfExists(staged);
@@ -108,13 +108,13 @@ public final class RaftSnapshotServlet extends HttpServlet {
             checkDiskSpace(staged, head.fileBytes());
             current = name;
         }
-        // A part that is here already, or whose predecessor is not, only gets the answer how far the file is.
+        // A part that is a duplicate or out of order is not written. The answer says how much of the file is here.
         if (part.length > 0 && head.offset() == have && have + part.length <= head.fileBytes()) {
             try {
                 Files.write(staged, part, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
                 have += part.length;
             } catch (IOException e) {
-                // What is there fills the disk perhaps, and the log and the state need the room.
+                // The partial file may be filling the disk, and the log and the database need the space.
                 Files.deleteIfExists(staged);
                 current = "";
                 throw new PeerRefusedException(507, "can't write to " + staged + ": " + e.getMessage());
@@ -141,7 +141,7 @@ public final class RaftSnapshotServlet extends HttpServlet {
         }
     }
 
-    /** The checksum of the file as the disk has it. */
+    /** Reads the staged file back, and returns its checksum. */
     private static int crcOf(Path staged) throws IOException {
         try (InputStream file = Files.newInputStream(staged)) {
             return SnapshotHead.crcOf(file);

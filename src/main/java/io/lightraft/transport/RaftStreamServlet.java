@@ -30,7 +30,7 @@ public final class RaftStreamServlet extends HttpServlet {
 
     private static final int MAX_REMEMBERED = 1000;
 
-    /** The peer ended the stream or it broke, so the answer will hardly arrive. */
+    /** The answer when the peer ended the stream, or it broke. It will rarely reach the peer. */
     private static final PeerRefusedException ENDED = new PeerRefusedException(200, "");
 
     private final transient HttpTransport transport;
@@ -65,7 +65,7 @@ public final class RaftStreamServlet extends HttpServlet {
         }
     }
 
-    /** Hands the stream's frames on until it ends, and says what to answer. */
+    /** Delivers the stream's frames until it ends, and returns the answer for the peer. */
     private PeerRefusedException read(InboundStream stream, HttpServletRequest request) {
         String name = "node " + RaftIds.node(stream.head().from()) + " ("
                 + stream.head().lane().label() + ")";

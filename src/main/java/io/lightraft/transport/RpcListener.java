@@ -17,8 +17,8 @@ import org.apache.catalina.core.StandardHost;
 public final class RpcListener implements AutoCloseable {
 
     /**
-     * Two for each peer of the largest cluster, as many again while replaced streams run out, and some for ordinary
-     * requests. They are made when they are needed.
+     * The most threads: two for each peer of the largest cluster, as many again for replaced streams that are ending,
+     * and some for ordinary requests. They are created on demand.
      */
     private static final int MAX_THREADS = 440;
 
@@ -30,11 +30,11 @@ public final class RpcListener implements AutoCloseable {
     private final TomcatPort server;
 
     /**
-     * Does not listen yet.
+     * Creates the listener. It doesn't listen until {@link #start}.
      *
-     * @param port 0 for any free one
-     * @param transport takes the streams
-     * @param questions that peers may ask; answered on the given threads
+     * @param port 0 for any free port
+     * @param transport accepts the streams
+     * @param questions the questions that peers may ask; they are answered on {@code callThreads}
      */
     public RpcListener(
             String host,
@@ -52,11 +52,11 @@ public final class RpcListener implements AutoCloseable {
         Tls tls = transport.tls();
         if (tls != null) {
             tls.install(server.connector(), true);
-            if (tls.checksNames()) { // where a secret differs, the streams between the nodes say so
+            if (tls.checksNames()) { // with a shared secret, the streams between the nodes report a mismatch
                 server.protocol().setFailedHandshakes(new RefusedCertificates()::handshakeFailed);
             }
         }
-        // An error is a status and nothing else.
+        // No error pages: an error is only a status.
         ((StandardHost) server.context().getParent()).setErrorReportValveClass(null);
         server.add(RaftStreamServlet.PATH, new RaftStreamServlet(transport));
         server.add(RaftSnapshotServlet.PATH, new RaftSnapshotServlet(transport, snapshots));
@@ -83,11 +83,12 @@ public final class RpcListener implements AutoCloseable {
     private static void configure(StayingProtocol protocol, int electionTimeoutMillis) {
         protocol.setMaxThreads(MAX_THREADS);
         protocol.setMinSpareThreads(MIN_SPARE_THREADS);
-        // No stream is silent for as long.
+        // A thread stays with its connection this long. No live stream is silent for as long.
         protocol.setStayMillis(electionTimeoutMillis);
         // This is also how long the body of a stream may be silent.
         protocol.setConnectionTimeout(SILENT_ELECTION_TIMEOUTS * Math.max(1000, electionTimeoutMillis));
-        // The next two make a refusal arrive at once: no body is read on, none is asked for before the servlet reads.
+        // These two make a refusal arrive at once: Tomcat neither reads the rest of a body, nor asks for a body before
+        // the servlet reads it.
         protocol.setMaxSwallowSize(0);
         protocol.setContinueResponseTiming("onRead");
     }

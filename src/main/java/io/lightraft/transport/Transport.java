@@ -9,18 +9,19 @@ import java.util.Map;
 public interface Transport extends FrameSender, AutoCloseable {
 
     /**
-     * Queues a frame and returns at once. Frames of one lane arrive in order or not at all: what can't be delivered (no
-     * connection, queue full) is dropped, and {@link FrameHandler#unreachable} tells so.
+     * Queues a frame and returns at once. Frames of one lane arrive in order or not at all. A frame that can't be
+     * delivered (no connection, queue full) is dropped, and {@link FrameHandler#unreachable} reports that.
      *
-     * @param to a raft id; an unknown one is dropped silently, as it may have been removed
+     * @param to a raft id; a frame to an unknown id is dropped silently, as that node may have been removed
      */
     @Override
     void send(long to, Frame frame);
 
     /**
-     * Changes whom frames are sent to and taken from. Peers that stay where they are keep their streams. Does not block.
+     * Sets the peers that frames are sent to and accepted from. Peers whose address is unchanged keep their streams.
+     * Does not block.
      *
-     * @param rpcAddresses {@code host:port} by raft id; this node's own is left out
+     * @param rpcAddresses {@code host:port} by raft id; this node's own address is ignored
      */
     default void setPeers(Map<Long, String> rpcAddresses) {}
 

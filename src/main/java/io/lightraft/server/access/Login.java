@@ -20,18 +20,18 @@ public final class Login {
     private static final Logger log = LoggerFactory.getLogger(Login.class);
     private static final int MAX_REMEMBERED = 10_000;
 
-    /** A hash for names that nobody has, so that they take as long to check as a wrong password. */
+    /** A dummy hash for unknown names, so that they take as long to check as a wrong password. */
     private static final String NO_HASH = "$2a$10$" + ".".repeat(53);
 
     /**
-     * What a login came to. It holds as long as what was compared with it stays the same.
+     * The cached result of a login. It is valid as long as the stored user and token stay the same.
      *
-     * @param name of the user that was looked for, empty for none
-     * @param stored that user, as it was then; null for one that there was not
-     * @param tokenId empty for a password
-     * @param token as it was then; null for one that there was not
-     * @param user null for a wrong one. A program that goes on sending it doesn't guess, and must not lock out the others
-     *     at its address
+     * @param name the name of the user that was looked up; empty for none
+     * @param stored that user at the time of the check; null if there was none
+     * @param tokenId the token's id; empty for a login by password
+     * @param token that token at the time of the check; null if there was none
+     * @param user who logged in; null if the login was wrong. Wrong logins are cached, too: a program that repeats one
+     *     isn't guessing, and must not lock out others at its address
      */
     private record Verdict(
             String name,
@@ -51,17 +51,17 @@ public final class Login {
         this.users = users;
     }
 
-    /** Whether anybody has to log in. */
+    /** Whether clients have to log in. */
     public boolean isNeeded() {
         return users.exist();
     }
 
     /**
-     * By a header {@code Authorization}.
+     * Checks the login in an {@code Authorization} header.
      *
-     * @return null when it is wrong, or of another kind
-     * @throws TooManyLoginsException when nobody looked at it
-     * @throws UsersUnknownException when this node can't know yet
+     * @return the user; null if the login is wrong, or is neither Basic nor Bearer
+     * @throws TooManyLoginsException if the login was refused because of earlier failures
+     * @throws UsersUnknownException if this node doesn't know the users yet
      */
     public @Nullable User byHeader(String authorization, String address) {
         String key = hash(authorization);
@@ -78,7 +78,7 @@ public final class Login {
         return null;
     }
 
-    /** Many requests come with the same at once: one is looked at, and the others wait for it. */
+    /** Checks a Basic login. When many requests bring the same one at once, one checks it and the others wait. */
     private synchronized @Nullable User byBasic(String key, String shown, String address) {
         Verdict known = remembered(key);
         if (known != null) {
@@ -95,7 +95,7 @@ public final class Login {
             User user = byPassword(name, both.substring(colon + 1), address);
             return remember(key, new Verdict(name, stored, "", null, user));
         } catch (IllegalArgumentException e) {
-            return null; // no Base64
+            return null; // not Base64
         }
     }
 
@@ -120,10 +120,10 @@ public final class Login {
     }
 
     /**
-     * One at a time, as each takes a core for a while.
+     * Checks a name and a password. Only one check runs at a time, as each keeps a core busy for a while.
      *
-     * @return null when it is wrong
-     * @throws TooManyLoginsException when nobody looked at it
+     * @return the user; null if the name or the password is wrong
+     * @throws TooManyLoginsException if the login was refused unchecked, because of earlier failures
      */
     @Nullable
     synchronized User byPassword(String name, String password, String address) {
@@ -151,7 +151,7 @@ public final class Login {
                 && System.currentTimeMillis() < token.expiresAtMillis()) {
             return new Verdict(token.user(), stored, id, token, users.find(token.user()));
         }
-        guesses.check(address, ""); // not before: a right one can't be a guess
+        guesses.check(address, ""); // only now, as a correct token can't be a guess
         failed("", address);
         return new Verdict("", null, id, token, null);
     }
@@ -167,7 +167,7 @@ public final class Login {
         guesses.failed(address, name);
     }
 
-    /** SHA-256 is enough for a token, which is random and long. */
+    /** Hashes a token. SHA-256 is enough, as a token is random and long. */
     static String hash(String token) {
         return Sha256.hex(token);
     }

@@ -31,8 +31,10 @@ final class LoginThrottle {
     };
 
     /**
-     * @param name empty for a token
-     * @throws TooManyLoginsException when it is too early
+     * Checks that a login may be tried now.
+     *
+     * @param name the user's name; empty for a token
+     * @throws TooManyLoginsException if it is too soon after the last failure
      */
     synchronized void check(String address, String name) {
         Failures before = failures.get(address + " " + name);

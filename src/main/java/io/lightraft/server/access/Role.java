@@ -4,13 +4,13 @@ import java.util.Locale;
 
 /** What a user may do. Each role includes those before it. */
 public enum Role {
-    /** Everybody who reaches the port. Sees no data, and changes nothing. */
+    /** Anyone who can reach the port. Sees no data, and changes nothing. */
     ANYBODY,
-    /** State and figures of the nodes. */
+    /** May see the state and the metrics of the nodes. */
     METRICS,
     READ,
     WRITE,
-    /** Members, settings and users. */
+    /** May manage members, settings and users. */
     ADMIN;
 
     public boolean includes(Role other) {

@@ -5,10 +5,10 @@ import java.util.function.Predicate;
 import org.springframework.web.HttpRequestHandler;
 
 /**
- * A path of the http port, with its handler and the role that it takes.
+ * A path of the http port, with its handler and the role that it requires.
  *
- * @param path with a {@code *} at its end, whatever begins so
- * @param taken which requests to that path; the others go on to the next route
+ * @param path the exact path, or a prefix followed by {@code *}
+ * @param taken selects the requests to that path that this route handles; the others go on to the next route
  */
 public record Route(String path, Role role, HttpRequestHandler handler, Predicate<HttpServletRequest> taken) {
 

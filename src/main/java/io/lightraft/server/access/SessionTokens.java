@@ -14,23 +14,31 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues tokens that are valid for eight hours to users who log in with a password, so that the console needn't keep it.
- * All nodes know the tokens, as they forward requests. Without a majority only this node does, so that an operator can log
- * in just then. Thread-safe.
+ * Issues tokens that are valid for eight hours to users who log in with a password, so that the console needn't keep
+ * the password. Tokens are replicated, as nodes forward requests to each other. Without a majority a token stays on
+ * this node, so that an operator can still log in. Thread-safe.
  */
 public final class SessionTokens {
 
     static final Duration LIFE = Duration.ofHours(8);
-    /** What their ids begin with, to tell them from the tokens of programs. */
+    /** The prefix of the ids of these tokens, which distinguishes them from the tokens of programs. */
     static final String PREFIX = "console-";
 
     static final int MAX_PER_USER = 50;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** @param token to be sent as {@code Authorization: Bearer} */
+    /**
+     * A new token and when it expires.
+     *
+     * @param token to be sent as {@code Authorization: Bearer}
+     */
     public record Session(String token, Instant expires) {}
 
-    /** @param user as it was: with another password or role the token is void */
+    /**
+     * A token that only this node knows.
+     *
+     * @param user the user when the token was issued; a change of the password or role makes the token invalid
+     */
     private record Own(StoredToken token, @Nullable StoredUser user) {}
 
     private final Users users;
@@ -42,7 +50,7 @@ public final class SessionTokens {
         this.clock = clock;
     }
 
-    /** @param name of somebody who has logged in */
+    /** Issues a token for the user with this name, who has already logged in. */
     public Session begin(String name) {
         Instant expires = clock.instant().plus(LIFE);
         String id = PREFIX + users.random(Users.ID_BYTES);
@@ -65,7 +73,7 @@ public final class SessionTokens {
         newestFirst(name).forEach(session -> users.register(session.getKey(), null, timeout));
     }
 
-    /** The user's tokens that can be removed: expired ones, and the oldest where there are many. */
+    /** Returns the ids of the user's tokens that can be removed: expired ones, and the oldest if there are too many. */
     private List<String> surplus(String name) {
         List<Map.Entry<String, StoredToken>> sessions = newestFirst(name);
         return sessions.stream()
@@ -85,7 +93,7 @@ public final class SessionTokens {
                 .toList();
     }
 
-    /** A token that only this node knows; null for none. */
+    /** Returns the token with this id among those that only this node knows, or null if there is none. */
     @Nullable
     StoredToken own(String id) {
         Own session = own.get(id);

@@ -14,7 +14,7 @@ public record User(String name, Role role, UserLimits limits) {
         this(name, role, UserLimits.NONE);
     }
 
-    /** The user who sent a request; null where everybody may do all. */
+    /** Returns the user who sent a request, or null if no login was required. */
     public static @Nullable User of(HttpServletRequest request) {
         return (User) request.getAttribute(ATTRIBUTE);
     }
@@ -31,7 +31,7 @@ public record User(String name, Role role, UserLimits limits) {
         return describe(of(request), request.getRemoteAddr());
     }
 
-    /** @param user null where everybody may do all */
+    /** Describes a user and an address for the log. The user is null if no login was required. */
     public static String describe(@Nullable User user, String address) {
         return (user == null ? "anybody" : user.name()) + " from " + address;
     }

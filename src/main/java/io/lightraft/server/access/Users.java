@@ -23,30 +23,27 @@ import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Manages the users and their tokens, which the cluster stores: {@code user/NAME} and {@code token/ID} in its registry. One
- * more may stand in {@code lightraft.toml}: the first, who makes the others. Thread-safe.
+ * Manages the users and their tokens. The cluster stores them in its registry, as {@code user/NAME} and {@code
+ * token/ID}. One more user may be defined in {@code lightraft.toml}: the first user, who creates the others.
+ * Thread-safe.
  */
 public final class Users {
 
-    /** The name of the one in lightraft.toml. */
+    /** The name of the user that is defined in lightraft.toml. */
     public static final String FIRST = "admin";
 
     private static final String USER = "user/";
     private static final String TOKEN = "token/";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
     private static final int MIN_PASSWORD = 8;
-    /** Bcrypt reads no more. */
+    /** The longest password. Bcrypt ignores further bytes. */
     private static final int MAX_PASSWORD_BYTES = 72;
 
     static final int ID_BYTES = 6;
     static final int SECRET_BYTES = 32;
     private static final JsonMapper JSON = new JsonMapper();
 
-    /**
-     * Changes of a user's limits, see {@link UserLimits}.
-     *
-     * @param workMs null, as the others, keeps what there is
-     */
+    /** Changes to a user's limits; see {@link UserLimits}. A null component keeps the current value. */
     public record Limits(@Nullable Integer workMs, @Nullable Integer statements) {
 
         public static final Limits UNCHANGED = new Limits(null, null);
@@ -64,12 +61,18 @@ public final class Users {
         }
     }
 
-    /** @param tokens when each expires, by its id */
+    /**
+     * What an admin sees of a user.
+     *
+     * @param tokens when each of the user's tokens expires, by token id
+     */
     public record UserDescription(Role role, boolean hasPassword, UserLimits limits, Map<String, Instant> tokens) {}
 
     /**
-     * @param passwordHash by bcrypt; null for one who has only tokens
-     * @param limits null as an older release leaves them, which doesn't know them
+     * A user as the registry stores it.
+     *
+     * @param passwordHash the bcrypt hash; null for a user who has only tokens
+     * @param limits null if an older release saved the user, which doesn't know limits
      */
     record StoredUser(
             Role role,
@@ -79,7 +82,9 @@ public final class Users {
     /** @param hash of the token's secret part, SHA-256 in hexadecimal */
     record StoredToken(String user, String hash, long expiresAtMillis) {}
 
-    /** @param registry of which the others were read */
+    /**
+     * @param registry the registry that the users and tokens were parsed from
+     */
     private record Accounts(
             Map<String, String> registry, Map<String, StoredUser> users, Map<String, StoredToken> tokens) {}
 
@@ -90,15 +95,17 @@ public final class Users {
     private final BCryptPasswordEncoder bcrypt = new BCryptPasswordEncoder();
     private final SecureRandom random = new SecureRandom();
     private final SessionTokens sessions = new SessionTokens(this, Clock.systemUTC());
-    /** How many statements run of each user that has limits. */
+    /** How many statements are running, for each user that has limits. */
     private final Map<String, AtomicInteger> running = new ConcurrentHashMap<>();
 
     private volatile Accounts accounts = new Accounts(Map.of(), Map.of(), Map.of());
 
     /**
-     * @param registry gives another map after each change
+     * Creates the users of a node.
+     *
+     * @param registry supplies the registry, as a new map after each change
      * @param isBlank whether this node has no data yet, and so no registry
-     * @param firstPassword of {@link #FIRST}; null when lightraft.toml names none
+     * @param firstPassword the password of {@link #FIRST}; null if lightraft.toml has none
      */
     public Users(
             Supplier<Map<String, String>> registry,
@@ -130,12 +137,12 @@ public final class Users {
         return last;
     }
 
-    /** Whether anybody has to log in. */
+    /** Whether there is any user, so that clients have to log in. */
     public boolean exist() {
         return firstPassword != null || !accounts().users().isEmpty();
     }
 
-    /** Whether only the first user is known here so far, whoever else there may be. */
+    /** Whether this node has no data yet, and so knows only the first user, even if the cluster has more. */
     boolean areMissing() {
         return isBlank.getAsBoolean();
     }
@@ -192,7 +199,7 @@ public final class Users {
         return accounts().tokens();
     }
 
-    /** Null for one that there is not. */
+    /** Returns the token with this id, or null if there is none. */
     @Nullable
     StoredToken token(String id) {
         StoredToken token = tokens().get(id);
@@ -204,7 +211,7 @@ public final class Users {
         return sessions;
     }
 
-    /** Null for one that there is not. */
+    /** Returns the user with this name, or null if there is none. */
     @Nullable
     User find(String name) {
         StoredUser user = all().get(name);
@@ -214,8 +221,8 @@ public final class Users {
     }
 
     /**
-     * The hash by which a token is stored. For the first user it includes the password, so that a new password ends the
-     * tokens.
+     * Returns the hash under which a token is stored. For the first user it includes the password, so that a new
+     * password invalidates the tokens.
      */
     String hash(String name, String token) {
         return Login.hash(firstPassword != null && name.equals(FIRST) ? token + firstPassword : token);
@@ -226,10 +233,10 @@ public final class Users {
     }
 
     /**
-     * Makes a user, or changes one.
+     * Creates a user, or changes an existing one.
      *
-     * @param password null keeps the one that there is
-     * @throws ReplicaException.Rejected when something is wrong with it, and nothing was changed
+     * @param password null keeps the current password
+     * @throws ReplicaException.Rejected if the change is not valid; nothing was changed
      */
     public void save(String name, Role role, @Nullable String password, Limits limits, Duration timeout) {
         if (!NAME.matcher(name).matches()) {
@@ -259,9 +266,9 @@ public final class Users {
     }
 
     /**
-     * Makes a token, with which a program is taken for the user.
+     * Creates a token with which a program logs in as this user.
      *
-     * @return what is to be sent as {@code Authorization: Bearer}; nobody can find it out later
+     * @return the token, to be sent as {@code Authorization: Bearer}; it can't be retrieved later
      */
     public String newToken(String name, Duration life, Duration timeout) {
         checkExists(name);
@@ -275,7 +282,7 @@ public final class Users {
         return token;
     }
 
-    /** @param token null removes the one with that id */
+    /** Stores a token under this id. A null token removes the stored one. */
     void register(String id, @Nullable StoredToken token, Duration timeout) {
         registrar.register(TOKEN + id, token == null ? null : JSON.writeValueAsString(token), timeout);
     }
@@ -295,14 +302,14 @@ public final class Users {
     }
 
     /**
-     * Waits until this node knows of all earlier changes. What it keeps of a user would undo them otherwise, and bring back a
-     * password that has leaked.
+     * Waits until this node has applied all earlier changes. Otherwise saving a stale copy of a user would undo them,
+     * and could bring back a leaked password.
      */
     private void catchUp(Duration timeout) {
-        registrar.register(USER, null, timeout); // which nobody is, so that it only takes its place behind them
+        registrar.register(USER, null, timeout); // changes nothing, but is applied after the earlier changes
     }
 
-    /** Removes a user with all tokens. */
+    /** Removes a user and all of the user's tokens. */
     public void remove(String name, Duration timeout) {
         catchUp(timeout);
         checkExists(name);

@@ -1,8 +1,8 @@
 /**
- * Users and what they may do. {@link io.lightraft.server.access.Users} knows the users, who are replicated; {@link
- * io.lightraft.server.access.Login} checks what a client shows. Each path of the http port says with its {@link
- * io.lightraft.server.access.Route} which {@link io.lightraft.server.access.Role} it takes. Without any user, everybody may
- * do all.
+ * Users and what they may do. {@link io.lightraft.server.access.Users} manages the users, which are replicated; {@link
+ * io.lightraft.server.access.Login} checks a client's credentials. Each path of the http port has a {@link
+ * io.lightraft.server.access.Route} that names the {@link io.lightraft.server.access.Role} it requires. If there are no
+ * users, anyone may do anything.
  */
 @NullMarked
 package io.lightraft.server.access;

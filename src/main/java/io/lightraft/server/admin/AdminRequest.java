@@ -14,8 +14,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A request to {@code /admin}, with access to its parameters and its JSON. Its body is JSON whatever type it claims to
- * have, as curl calls it a form; so the servlet's parameters, for which it would be read as one, are not used.
+ * A request to {@code /admin}, with access to its parameters and its JSON body. The body is read as JSON whatever its
+ * content type, as curl labels it a form. The servlet's parameters are not used, as they would consume the body as a
+ * form.
  */
 record AdminRequest(ServerRequest request) {
 
@@ -46,12 +47,12 @@ record AdminRequest(ServerRequest request) {
         return timeout;
     }
 
-    /** A part of the path, by its name in the route. */
+    /** Returns the path variable with this name. */
     String path(String name) {
         return request.pathVariable(name);
     }
 
-    /** The node that the path names. */
+    /** Returns the node id in the path. */
     int pathNodeId() {
         String text = request.pathVariable("id");
         if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > MAX_NODE_ID) {
@@ -81,7 +82,7 @@ record AdminRequest(ServerRequest request) {
         throw Problem.badRequest("the body must be a JSON object, as {\"nodeId\":1}.");
     }
 
-    /** The node that the body names, and nothing else. */
+    /** Returns the node id in the body, which must have no other field. */
     int nodeId() throws IOException {
         JsonNode json = json();
         JsonNode id = json.get("nodeId");

@@ -3,10 +3,10 @@ package io.lightraft.server.admin;
 import org.springframework.http.HttpMethod;
 
 /**
- * A call that {@code /admin} takes, from admins; {@code server.http.HttpListener} names the few that others may make.
+ * A call below {@code /admin}. It is for admins only, except the few that {@code server.http.HttpListener} names.
  *
- * @param path below {@code /admin/}; a part in braces stands for anything
- * @param onLeader whether another node sends the request on to the leader
+ * @param path the path below {@code /admin/}; a part in braces is a variable
+ * @param onLeader whether other nodes forward the request to the leader
  */
 record AdminRoute(HttpMethod method, String path, boolean onLeader, Action action) {
 

@@ -12,15 +12,17 @@ import org.springframework.web.server.ResponseStatusException;
  * The calls below {@code /admin} for the continuous backup.
  *
  * <pre>
- *   GET  /admin/backup   how it is: see {@link BackupStatus}
- *   POST /admin/backup   has a copy of the state made now, and a restore tried; answers how it is at this moment
+ *   GET  /admin/backup   returns its status: see {@link BackupStatus}
+ *   POST /admin/backup   starts a copy of the database and a trial restore; returns the current status
  * </pre>
  */
 final class BackupRoutes {
 
     private final @Nullable ContinuousBackup backup;
 
-    /** @param backup null when lightraft.toml asks for none */
+    /**
+     * @param backup null if lightraft.toml configures no backup
+     */
     BackupRoutes(@Nullable ContinuousBackup backup) {
         this.backup = backup;
     }

@@ -14,8 +14,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 
 /**
- * The calls below {@code /admin} that the console needs, for other programs as well: the state of all nodes, slow
- * statements, and a token for eight hours.
+ * The calls below {@code /admin} that the console needs: the state of all nodes, slow statements, and a token for eight
+ * hours. Other programs may use them, too.
  */
 final class ClusterRoutes {
 
@@ -34,7 +34,7 @@ final class ClusterRoutes {
                 new AdminRoute(HttpMethod.POST, "login", false, this::login));
     }
 
-    /** Issues a token for the user of the request. Without users there is none to issue it for. */
+    /** Issues a token for the user of the request. If the cluster has no users, the answer has no token. */
     private Object login(AdminRequest request) {
         refuseToken(request.request().headers().firstHeader(HttpHeaders.AUTHORIZATION));
         User user = User.of(request.request().servletRequest());
@@ -49,7 +49,7 @@ final class ClusterRoutes {
         return answer;
     }
 
-    /** A token that has leaked would go on for ever in those that are made with it, though it was removed. */
+    /** Refuses a login by token. Otherwise a leaked token would outlive its removal, in the tokens created with it. */
     static void refuseToken(@Nullable String authorization) {
         if (authorization != null && !authorization.regionMatches(true, 0, "Basic ", 0, "Basic ".length())) {
             throw new ResponseStatusException(

@@ -20,7 +20,10 @@ import org.springframework.web.servlet.function.ServerResponse;
 /** Forwards a request to the leader, and returns its answer. */
 final class LeaderForwarding {
 
-    /** How often the request was sent on; nodes that differ about the leader must not send it to and fro for ever. */
+    /**
+     * The header that counts how often a request was forwarded. Nodes that disagree about the leader must not pass it
+     * back and forth forever.
+     */
     private static final String HOPS_HEADER = "Lightraft-Forwarded";
 
     private static final int MAX_HOPS = 2;

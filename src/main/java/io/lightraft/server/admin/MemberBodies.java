@@ -17,7 +17,7 @@ final class MemberBodies {
 
     private MemberBodies() {}
 
-    /** {@code {"nodeId":N}}, with any of the node's addresses. */
+    /** Parses {@code {"nodeId":N}}, optionally with any of the node's addresses. */
     static NodeAddresses node(JsonNode json) {
         refuseUnknown(json, List.of("nodeId", "clientAddress", "rpcAddress", "httpAddress"));
         JsonNode id = json.get("nodeId");
@@ -49,7 +49,10 @@ final class MemberBodies {
         }
     }
 
-    /** {@code {"add":[…],"promote":[…],"demote":[…],"remove":[…]}}; what is added is a node id, or a body as for one node. */
+    /**
+     * Parses {@code {"add":[…],"promote":[…],"demote":[…],"remove":[…]}}. An element of {@code add} is a node id, or an
+     * object as for {@link #node}.
+     */
     static MemberRequest change(JsonNode json) {
         refuseUnknown(json, List.of("add", "promote", "demote", "remove"));
         MemberRequest request = new MemberRequest(

@@ -15,7 +15,7 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** Answers failures with problem details (RFC 9457). The first sentence says what happened. */
+/** Answers failures with problem details (RFC 9457). The first sentence of the detail says what happened. */
 final class Problem {
 
     private static final Logger log = LoggerFactory.getLogger(Problem.class);
@@ -43,7 +43,7 @@ final class Problem {
         HttpStatus status = HttpStatus.INTERNAL_SERVER_ERROR;
         if (failure instanceof ErrorResponse known) {
             return known.getBody();
-        } else if (failure instanceof BadRequestException) { // Tomcat's, while it reads a body
+        } else if (failure instanceof BadRequestException) { // thrown by Tomcat while it reads a body
             status = HttpStatus.BAD_REQUEST;
             detail = "the body is no valid HTTP, or ends too early: " + detail;
         } else if (failure instanceof ReplicaException.Rejected) {

@@ -11,9 +11,9 @@ import org.springframework.http.HttpMethod;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code /admin/settings}: the settings that all nodes share, as {@code {"statementBytes":33554432, …}}. GET returns them
- * as this node has them. POST changes those in the body, and returns all once they are in force here. Changes go through
- * the log, so any node takes them.
+ * {@code /admin/settings}: the settings that all nodes share, as {@code {"statementBytes":33554432, …}}. GET returns
+ * this node's view of them. POST changes the settings in the body, and returns all of them once the change is in force
+ * here. Changes go through the log, so any node accepts them.
  */
 final class SettingsRoutes {
 

@@ -16,14 +16,14 @@ import tools.jackson.databind.JsonNode;
  * The calls below {@code /admin} about entries of the log that no node can apply.
  *
  * <pre>
- *   GET    /admin/skip          those that were left out, with the statements that are refused since
- *   POST   /admin/skip          {"index":17,"missing":[2]}: leaves one out, though node 2 can't say whether it has applied it
- *   DELETE /admin/skip/{index}  allows its statements again
+ *   GET    /admin/skip          lists the skipped entries, with the statements that are refused since then
+ *   POST   /admin/skip          {"index":17,"missing":[2]}: skips entry 17, though node 2 can't say if it applied it
+ *   DELETE /admin/skip/{index}  allows that entry's statements again
  * </pre>
  */
 final class SkipRoutes {
 
-    /** The others have to hear of it, and to write it to their disks. */
+    /** The default timeout of a skip. The other nodes have to learn of it, and write it to their disks. */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     private final Replica<?> replica;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import tools.jackson.databind.JsonNode;
 
-/** {@code /admin/users}: who may log in. Changes go through the log, so any node takes them. */
+/** {@code /admin/users}: manages users and their tokens. Changes go through the log, so any node accepts them. */
 final class UserRoutes {
 
     private static final int USUAL_DAYS = 365;

@@ -10,14 +10,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 
 /**
- * {@code POST /admin/verify}: compares the content of all nodes as of one index, while writes go on. The answer has their
- * hashes: {@code index}, {@code equal} (null when no difference is known, but not all have answered within {@code
- * timeout}), {@code unanswered} (the ids of those), and for each node {@code nodeId}, {@code index}, {@code hash} (null
- * when it did not answer) and {@code equal} (whether it has what a majority has; null when that is not known).
+ * {@code POST /admin/verify}: compares the content of all nodes at one log index, while writes go on.
+ *
+ * <p>The answer has {@code index}, {@code equal} (null if no difference is known, but some nodes have not answered
+ * within {@code timeout}) and {@code unanswered} (the ids of those nodes). For each node it has {@code nodeId}, {@code
+ * index}, {@code hash} (null if the node did not answer) and {@code equal} (whether its hash is that of a majority;
+ * null if that is not known).
  */
 final class VerifyRoutes {
 
-    /** Every node reads all it has. */
+    /** The default timeout. It is long, as every node reads its whole database. */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
     private final Function<Duration, ContentHashes> verify;

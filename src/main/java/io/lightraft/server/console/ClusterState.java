@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of all nodes at one moment, as {@code GET /admin/cluster} returns it.
  *
- * @param cluster its name
- * @param nodeId of the node that was asked
- * @param time in milliseconds, by its clock
- * @param state {@code GOOD}; {@code IMPAIRED} while the cluster serves and something is wrong; {@code DOWN}
- * @param summary the same in a sentence or two
- * @param leaderId null when nobody leads
+ * @param cluster the cluster's name
+ * @param nodeId the id of the node that was asked
+ * @param time that node's wall clock, in milliseconds
+ * @param state {@code GOOD}; {@code IMPAIRED} while the cluster serves but something is wrong; or {@code DOWN}
+ * @param summary the state in a sentence or two
+ * @param leaderId null if there is no leader
  * @param unanswered the members that gave no answer
  */
 public record ClusterState(
@@ -30,7 +30,7 @@ public record ClusterState(
         List<Integer> unanswered,
         List<Node> nodes) {
 
-    /** How well a cluster is. */
+    /** The overall health of a cluster. */
     public enum State {
         GOOD,
         IMPAIRED,
@@ -38,11 +38,13 @@ public record ClusterState(
     }
 
     /**
+     * The state of one member.
+     *
      * @param role {@code VOTER} or {@code LEARNER}
-     * @param connected whether the node that was asked is connected to it
-     * @param behind how many entries it lacks of those that were committed when somebody looked before, a second ago or
-     *     more; 0 for one that keeps up
-     * @param report null for one that gave no answer
+     * @param connected whether the node that was asked is connected to this member
+     * @param behind how many committed entries the member has not applied; 0 if it has applied all that were committed
+     *     at the previous poll, a second ago or more
+     * @param report the member's own report; null if it gave no answer
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Node(
@@ -68,7 +70,7 @@ public record ClusterState(
                     report);
         }
 
-        /** Whether the node is there. One of an older release gives no answer, and does its work. */
+        /** Whether the node is running. A node of an older release works, but sends no report. */
         boolean isPresent() {
             return report != null || connected;
         }

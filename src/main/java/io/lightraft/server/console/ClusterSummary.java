@@ -12,15 +12,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sums up the state of a cluster in a sentence or two.
  *
- * @param leader null when nobody leads whom a majority could follow
+ * @param leader null if there is no leader, or no majority that could follow one
  */
 record ClusterSummary(State state, String words, @Nullable Leader leader) {
 
     record Leader(int nodeId, long term) {}
 
     /**
+     * Sums up the reports of the members.
+     *
      * @param nodes all members
-     * @param own of the node that was asked; null when it gave itself no answer
+     * @param own the report of the node that was asked; null if it could not make one
      */
     static ClusterSummary of(List<Node> nodes, @Nullable NodeReport own) {
         if (nodes.isEmpty()) {

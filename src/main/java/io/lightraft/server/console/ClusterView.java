@@ -11,24 +11,32 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the reports of all nodes for the console: at most once a second, and only while somebody looks. Thread-safe. */
+/** Collects the reports of all nodes for the console, on demand and at most once a second. Thread-safe. */
 public final class ClusterView {
 
-    /** @param slowMillis what takes as long is slow there; null where nothing is */
+    /**
+     * The slow statements of one node.
+     *
+     * @param slowMillis the duration from which a statement counts as slow on that node; null if none ever does
+     */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SlowOfNode(int nodeId, @Nullable Long slowMillis, List<SlowStatement> statements) {}
 
-    /** @param unanswered the members that gave no answer */
+    /**
+     * The slow statements of all nodes.
+     *
+     * @param unanswered the members that gave no answer
+     */
     public record Slow(List<Integer> unanswered, List<SlowOfNode> nodes) {}
 
     private final String cluster;
     private final NodeAnswers answers;
     private final SharedAnswer<ClusterState> state = new SharedAnswer<>(this::readState, System::nanoTime);
     private final SharedAnswer<Slow> slow = new SharedAnswer<>(this::readSlowStatements, System::nanoTime);
-    /** The commit index of the last call, to tell which nodes lag. */
+    /** The commit index at the previous poll, used to find the nodes that lag. */
     private long committedBefore;
 
-    /** @param cluster its name */
+    /** Creates the view of the cluster with this name. */
     public ClusterView(String cluster, NodeAnswers answers) {
         this.cluster = cluster;
         this.answers = answers;

@@ -13,15 +13,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the console's files below {@code /console/}, and redirects browsers there that open the port. Everybody may read
- * them, as they hold no data. They are read at their first use, so they don't delay a node's start.
+ * Serves the console's files below {@code /console/}, and redirects browsers there from {@code /}. Anyone may read the
+ * files, as they hold no data. They are loaded on first use, so they don't delay a node's start.
  */
 public final class ConsolePages {
 
     private static final String PATH = "/console/";
 
     /**
-     * The Content-Security-Policy of the pages: they may load and ask only this node, and no text becomes HTML or script.
+     * The Content-Security-Policy of the pages: they may connect only to this node, and no text can become HTML or
+     * script.
      */
     static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
             + " img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
@@ -44,7 +45,7 @@ public final class ConsolePages {
             "stream.js",
             "text.js");
 
-    /** Parts of others, by the names under which the pages ask for them. */
+    /** The files of third-party libraries, by the names that the pages use for them. */
     private static final Map<String, WebJar> LIBRARIES = Map.of(
             "lib/codemirror.js", new WebJar("codemirror", "lib/codemirror.js"),
             "lib/codemirror.css", new WebJar("codemirror", "lib/codemirror.css"),
@@ -71,7 +72,7 @@ public final class ConsolePages {
                 new Route(PATH + "*", Role.ANYBODY, this::serve));
     }
 
-    /** Browsers ask for HTML, programs don't. */
+    /** Whether the request comes from a browser. Browsers ask for HTML, programs don't. */
     private static boolean wantsHtml(HttpServletRequest request) {
         String accept = request.getHeader("Accept");
         return isRead(request) && accept != null && accept.contains("text/html");
@@ -81,11 +82,11 @@ public final class ConsolePages {
         return Set.of("GET", "HEAD").contains(request.getMethod());
     }
 
-    /** Relative, as there may be a proxy before this port. */
+    /** Redirects to the console. The location is relative, as there may be a proxy in front of this port. */
     private static void redirect(HttpServletRequest request, HttpServletResponse response) {
         response.setStatus(HttpServletResponse.SC_FOUND);
         response.setHeader("Location", "console/");
-        // At the same address programs get something else.
+        // Programs get a different answer at the same URL.
         response.setHeader("Vary", "Accept");
         response.setHeader("Cache-Control", "no-store");
     }

@@ -41,7 +41,7 @@ public final class NodeAnswers implements AutoCloseable {
         return status.get();
     }
 
-    /** The answers of this node and all members, by their ids; null for one that gave none. */
+    /** Asks this node and all members. Returns the answers by node id, with null for a node that gave none. */
     <A> Map<Integer, @Nullable A> ask(ReplicaStatus now, Question question, Class<A> type) {
         byte[] request = questions.ask(question);
         Map<Integer, CompletableFuture<@Nullable A>> asked = new TreeMap<>();

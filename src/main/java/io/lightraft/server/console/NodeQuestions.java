@@ -21,7 +21,9 @@ public final class NodeQuestions {
 
     private record Request(Question question) {}
 
-    /** @param slowMillis null where nothing is slow */
+    /**
+     * @param slowMillis the duration from which a statement counts as slow; null if none ever does
+     */
     record SlowAnswer(@Nullable Long slowMillis, List<SlowStatement> statements) {}
 
     private final JsonMapper json = new JsonMapper();
@@ -37,7 +39,11 @@ public final class NodeQuestions {
         return json.writeValueAsBytes(new Request(question));
     }
 
-    /** @throws IOException when it is a question of a later release */
+    /**
+     * Answers a question. Both are JSON.
+     *
+     * @throws IOException if there is no answer, for example because the question is from a later release
+     */
     public byte[] answer(byte[] request) throws IOException {
         try {
             return json.writeValueAsBytes(

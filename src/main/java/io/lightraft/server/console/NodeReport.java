@@ -5,15 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's report on itself, for the console of any node. It is sent as JSON, also between releases: a field that one of
- * them doesn't know is left out, or null.
+ * A node's report on itself, for the console of any node. It is sent as JSON, also between different releases: a field
+ * that one side doesn't know is left out, or null.
  *
- * @param health {@code UP}, {@code OUT_OF_SERVICE} while it can't serve, or {@code DOWN}, as {@code /actuator/health} says
- * @param problems all that is wrong with it, in words
- * @param writesPerSecond requests of this node's clients that wrote; null until somebody has looked for a second
- * @param slowestWritesMillis the 99th percentile of their durations; null when there were none
- * @param certificateDaysLeft of the certificate that runs out first; null without one
- * @param unsavedSeconds the age of the oldest write that the backup lacks; null without one
+ * @param health {@code UP}, {@code OUT_OF_SERVICE} while it can't serve, or {@code DOWN}, as in {@code
+ *     /actuator/health}
+ * @param problems everything that is wrong with the node, in words
+ * @param writesPerSecond write requests per second from this node's clients; null until reports have been asked for
+ *     over a second
+ * @param slowestWritesMillis the 99th percentile of the durations of those writes; null if there were none
+ * @param certificateDaysLeft the days until the first certificate expires; null if there is no certificate
+ * @param unsavedSeconds the age of the oldest write that the backup lacks; null if there is none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NodeReport(

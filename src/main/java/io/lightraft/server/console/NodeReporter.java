@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 public final class NodeReporter {
 
     private static final int CERTIFICATE_WARNING_DAYS = 30;
-    /** As long as who asks waits for the answer. */
+    /** How long to wait for a report in progress. It is as long as the asking node waits for the answer. */
     private static final long PATIENCE_MILLIS = 800;
 
     /**
-     * What other parts of this node know of its state.
+     * What other parts of this node know about its state.
      *
-     * @param quarantine why it answers nobody; null when it does
-     * @param alarms what is wrong, though it goes on
-     * @param certificateDaysLeft null without one
-     * @param unsavedSeconds the age of the oldest write that the backup lacks; null without one
+     * @param quarantine why the node is in quarantine; null if it is not
+     * @param alarms problems that don't stop the node
+     * @param certificateDaysLeft the days until the first certificate expires; null if there is no certificate
+     * @param unsavedSeconds the age of the oldest write that the backup lacks; null if there is none
      */
     public record Findings(
             @Nullable String quarantine,
@@ -44,7 +44,11 @@ public final class NodeReporter {
     private final LongSupplier logBytes;
     private final Semaphore making = new Semaphore(1);
 
-    /** @param logBytes how long the files of the log are */
+    /**
+     * Creates the reporter of a node.
+     *
+     * @param logBytes supplies the total size of the log's files
+     */
     public NodeReporter(
             Supplier<ReplicaStatus> status,
             Supplier<Findings> surroundings,
@@ -58,7 +62,11 @@ public final class NodeReporter {
         this.logBytes = logBytes;
     }
 
-    /** @throws IOException when another one has been under way for too long, as the disk hangs: each would hold a thread */
+    /**
+     * Makes a report. Only one is made at a time, as each would block a thread if the disk hangs.
+     *
+     * @throws IOException if another report has been in progress for too long
+     */
     public NodeReport report() throws IOException {
         try {
             if (!making.tryAcquire(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {

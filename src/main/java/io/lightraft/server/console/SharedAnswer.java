@@ -20,7 +20,7 @@ final class SharedAnswer<T> implements Supplier<T> {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns the answer. Calls during a running one wait for the same answer. */
+    /** Returns the answer. Calls that come while it is being computed wait for the same answer. */
     @Override
     public synchronized T get() {
         long now = nanoTime.getAsLong();
@@ -28,7 +28,7 @@ final class SharedAnswer<T> implements Supplier<T> {
         if (known == null || now - askedNanos >= LIFE_NANOS) {
             known = source.get();
             last = known;
-            askedNanos = nanoTime.getAsLong(); // it may have taken longer than it lives
+            askedNanos = nanoTime.getAsLong(); // not "now": computing may take longer than the answer is cached
         }
         return known;
     }

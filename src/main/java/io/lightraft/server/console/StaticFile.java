@@ -13,9 +13,9 @@ import java.util.zip.GZIPOutputStream;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * A static file of the console, kept packed in memory.
+ * A static file of the console, kept gzipped in memory.
  *
- * @param tag changes with its content
+ * @param tag the ETag, which changes with the content
  */
 record StaticFile(String type, String tag, byte[] packed) {
 
@@ -40,7 +40,7 @@ record StaticFile(String type, String tag, byte[] packed) {
 
     void send(HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setHeader("ETag", tag);
-        // Asked for again each time, which costs a few bytes: after an upgrade the files have to fit together.
+        // Browsers revalidate each time, which costs a few bytes: after an upgrade all files must be of one version.
         response.setHeader("Cache-Control", "no-cache");
         response.setHeader("Vary", "Accept-Encoding");
         if (tag.equals(request.getHeader("If-None-Match"))) {

@@ -17,7 +17,9 @@ final class WriteRate {
     private static final long OLDEST_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final double SLOWEST_QUANTILE = 0.99;
 
-    /** @param slowestMillis null when there were none */
+    /**
+     * @param slowestMillis the 99th percentile of the durations; null if there were no writes
+     */
     record Rate(double perSecond, @Nullable Double slowestMillis) {}
 
     private record Sample(long nanos, long[] counts) {}
@@ -31,7 +33,10 @@ final class WriteRate {
         this.nanoTime = nanoTime;
     }
 
-    /** Since the last look that is a second ago, as several nodes may ask; null when there was none. */
+    /**
+     * Returns the rate since the latest sample that is about a second old or older, as several nodes may ask within a
+     * second. Returns null if there is no such sample from the last ten seconds.
+     */
     synchronized @Nullable Rate sample() {
         Sample now = new Sample(nanoTime.getAsLong(), writes.counts());
         Sample since = null;
@@ -39,7 +44,7 @@ final class WriteRate {
             since = samples.removeFirst();
         }
         if (since != null) {
-            samples.addFirst(since); // who asks a moment later needs it, too
+            samples.addFirst(since); // a call a moment later needs it, too
         }
         samples.addLast(now);
         if (since == null || now.nanos() - since.nanos() > OLDEST_NANOS) {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.exc.JacksonIOException;
 
 /**
- * Runs a Hrana batch: statements, each with a condition. Steps that only ask whether the one before succeeded go to the
- * engine together:
+ * Runs a Hrana batch: statements, each with a condition. Steps whose only condition is that the previous step succeeded
+ * go to the engine together:
  *
  * <pre>
  * BEGIN          INSERT …    INSERT …    COMMIT      ROLLBACK
@@ -66,7 +66,7 @@ final class BatchRun implements Condition.Progress {
         }
     }
 
-    /** @return the step behind the last one that was answered */
+    /** Runs a step and the steps chained to it. Returns the index of the first step that has not been answered. */
     private int runFrom(int begin) throws IOException {
         StepAnswers answers = new StepAnswers(begin);
         try {
@@ -75,7 +75,7 @@ final class BatchRun implements Condition.Progress {
             Kind first = statements.get(0).control().kind();
             boolean ofTransaction = session.isInTransaction() || first == Kind.COMMIT || first == Kind.ROLLBACK;
             if (first == Kind.ROLLBACK && stream.isInTransaction() && isAutocommit()) {
-                answers.nothing(); // a failure has done it already
+                answers.nothing(); // a failure has already rolled the transaction back
             } else if (key != null && !ofTransaction) {
                 runOnce(key, statements, answers);
             } else {
@@ -92,13 +92,13 @@ final class BatchRun implements Condition.Progress {
             throw e.getCause(); // the client is gone
         } catch (RuntimeException e) {
             answers.failed(stream.error(e));
-        } catch (OutOfMemoryError e) { // of a long result, say, behind the commit
+        } catch (OutOfMemoryError e) { // for example from a long result, after the commit
             answers.failed(HranaError.unknown("outcome unknown: " + e.getMessage() + ". Look what was done."));
         }
         return answers.step;
     }
 
-    /** The statements of a step, and of those that follow if it succeeds. */
+    /** Returns the statement of a step, and those of the next steps that only depend on their predecessor's success. */
     private List<ParsedStatement> chain(int first) {
         List<ParsedStatement> statements = new ArrayList<>();
         statements.add(stream.statement(steps.get(first).stmt()));
@@ -108,13 +108,13 @@ final class BatchRun implements Condition.Progress {
             try {
                 statements.add(stream.statement(steps.get(i).stmt()));
             } catch (HranaException e) {
-                break; // to be told when its turn comes
+                break; // the error is reported when that step's turn comes
             }
         }
         return statements;
     }
 
-    /** Runs a write with a key, which stands for the texts as they were sent, BEGIN and COMMIT left out. */
+    /** Runs a write with an idempotency key. The key covers the texts as they were sent, without BEGIN and COMMIT. */
     private void runOnce(IdempotencyHeader header, List<ParsedStatement> statements, StepAnswers answers)
             throws IOException {
         int last = statements.size() - 1;
@@ -143,7 +143,7 @@ final class BatchRun implements Condition.Progress {
         }
     }
 
-    /** Hands the engine's answers on as those of the steps. */
+    /** Passes the engine's results on to the sink, as results of the steps. */
     private final class StepAnswers implements ResultSink {
 
         private final int first;

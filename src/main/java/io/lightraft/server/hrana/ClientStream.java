@@ -39,13 +39,21 @@ public final class ClientStream {
         over = null;
     }
 
-    /** @param user as the log names who uses it */
+    /**
+     * Creates a stream for direct use.
+     *
+     * @param user the name under which the stream's user appears in the log
+     */
     public ClientStream(SqlEngine engine, String user) {
         this(engine);
         session.usedBy(() -> user);
     }
 
-    /** @param over what to say to each statement, when this takes the place of a stream that can't be reached any more */
+    /**
+     * Creates a stand-in for a stream that can't be reached any more.
+     *
+     * @param over the error with which every statement fails
+     */
     ClientStream(SqlEngine engine, HranaException over) {
         this.engine = engine;
         this.over = over;
@@ -58,15 +66,15 @@ public final class ClientStream {
     /**
      * Runs the steps of a batch.
      *
-     * @param key by which a write is known when it comes again; null for none
-     * @throws IOException as the sink threw it; the stream has to be ended then
+     * @param key the idempotency key, by which a repeated write is recognized; null for none
+     * @throws IOException if the sink throws it; the stream has to be ended then
      */
     public void run(Batch batch, ReadOptions reading, @Nullable String key, StepSink sink) throws IOException {
         options = new RequestOptions(reading, true);
         new BatchRun(this, key == null ? null : new IdempotencyHeader(key), batch, sink).run();
     }
 
-    /** Tells what a statement would give, without running it. Failures are thrown, see {@link #error}. */
+    /** Describes a statement's parameters and columns, without running it. Failures are thrown; see {@link #error}. */
     public Description describe(String sql, ReadOptions reading) throws IOException {
         options = new RequestOptions(reading, true);
         single(sql);
@@ -78,27 +86,27 @@ public final class ClientStream {
         return options.error(failure);
     }
 
-    /** Ends what runs at the moment; any thread. */
+    /** Cancels the statement that is running. May be called from any thread. */
     public void cancel() {
         session.cancel();
     }
 
-    /** Rolls back what is open. */
+    /** Ends the stream, and rolls back its open transaction. */
     public void end() {
         engine.close(session);
     }
 
-    /** Notes that the client has sent a statement. */
+    /** Notes that a statement has succeeded, to track whether the client has begun a transaction. */
     void succeeded(TransactionControl control) {
         begun = control.isBegin() || begun && !control.ends();
     }
 
-    /** Whether the client has one to end, though a failure may have ended it before. */
+    /** Whether the client has a transaction to end, even if a failure has already rolled it back. */
     public boolean isInTransaction() {
         return begun || session.isInTransaction();
     }
 
-    /** Keeps a text for statements that name it. */
+    /** Stores an SQL text, so that later statements can refer to it by this id. */
     public void store(int id, String sql) {
         texts.put(id, sql);
     }
@@ -107,12 +115,16 @@ public final class ClientStream {
         texts.remove(id);
     }
 
-    /** About what it takes of the node's memory. */
+    /** Estimates how much memory the stream takes. */
     long bytes() {
         return OWN_BYTES + texts.values().stream().mapToLong(String::length).sum();
     }
 
-    /** @throws HranaException unless there is either a text or the id of one that is stored */
+    /**
+     * Returns the given SQL text, or the stored text with the given id.
+     *
+     * @throws HranaException unless there is either a text or the id of a stored text
+     */
     String text(@Nullable String sql, @Nullable Integer id) {
         if (over != null) {
             throw over;
@@ -128,7 +140,11 @@ public final class ClientStream {
         return text;
     }
 
-    /** @throws HranaException unless it is one statement, with values that can be bound */
+    /**
+     * Parses a client's statement, and attaches its values.
+     *
+     * @throws HranaException unless it is exactly one statement, with values that can be bound
+     */
     ParsedStatement statement(Stmt stmt) {
         Statement given = given(stmt);
         ParsedStatement parsed = single(given.sql());
@@ -146,7 +162,11 @@ public final class ClientStream {
         }
     }
 
-    /** @throws HranaException unless it is one statement */
+    /**
+     * Parses a text.
+     *
+     * @throws HranaException unless the text is exactly one statement
+     */
     static ParsedStatement single(String sql) {
         List<ParsedStatement> parsed = ParsedStatement.parse(Statement.of(sql));
         if (parsed.size() != 1) {

@@ -29,18 +29,20 @@ final class ClientStreams implements AutoCloseable {
     private final SqlEngine engine;
     private final int node;
     private final SecureRandom random = new SecureRandom();
-    /** The oldest first. */
+    /** The idle streams by baton, oldest first. */
     private final Map<String, IdleStream> kept = new LinkedHashMap<>();
 
     private long bytes;
 
-    /** @param node the index of this one */
+    /**
+     * @param node the index of this node
+     */
     ClientStreams(SqlEngine engine, int node) {
         this.engine = engine;
         this.node = node;
     }
 
-    /** The index of the node that has the stream of a baton, or had it; null for this one. */
+    /** Returns the index of the node that issued a baton; null for this node, and for a missing or malformed baton. */
     @Nullable
     Integer otherNode(@Nullable String baton) {
         Matcher parts = BATON.matcher(baton == null ? "" : baton);
@@ -76,9 +78,9 @@ final class ClientStreams implements AutoCloseable {
     }
 
     /**
-     * Takes the stream of a baton, or a new one for none.
+     * Takes the stream of a baton. Returns a new stream if the baton is null.
      *
-     * @throws HranaException when there is none, or another request has it
+     * @throws HranaException if the baton has no stream, or another request has taken it
      */
     ClientStream take(@Nullable String baton) {
         if (baton == null) {
@@ -91,7 +93,7 @@ final class ClientStreams implements AutoCloseable {
         throw expired();
     }
 
-    /** A stream in the place of one that is over. It says so to each statement. */
+    /** Returns a stand-in for a stream that is over. Every statement on it fails with the given error. */
     ClientStream expiredStream(HranaException why) {
         return new ClientStream(engine, why);
     }
@@ -103,7 +105,7 @@ final class ClientStreams implements AutoCloseable {
                 "STREAM_EXPIRED");
     }
 
-    /** Ends a stream whose baton nobody has got. */
+    /** Ends a stream whose baton never reached the client. */
     void end(String baton) {
         IdleStream one = remove(baton);
         if (one != null) {

@@ -7,10 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/**
- * Answers a Hrana cursor request: sends the results of a batch while they come, in lines of JSON. The first line has the
- * baton.
- */
+/** Answers a Hrana cursor request: streams the results of a batch as lines of JSON. The first line has the baton. */
 final class CursorReply implements Reply, StepSink {
 
     private final BatchRun batch;

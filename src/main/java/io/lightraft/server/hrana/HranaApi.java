@@ -18,8 +18,10 @@ public final class HranaApi implements AutoCloseable {
     private final List<Route> routes;
 
     /**
-     * @param node the index of this one
-     * @param nodes leads to streams that other nodes have
+     * Creates the routes of a node.
+     *
+     * @param node the index of this node
+     * @param nodes forwards requests whose streams are on other nodes
      */
     public HranaApi(
             int node,
@@ -46,7 +48,7 @@ public final class HranaApi implements AutoCloseable {
                 new Route("/v2/pipeline", Role.READ, pipeline),
                 new Route("/v3/pipeline", Role.READ, pipeline),
                 new Route("/v3/cursor", Role.READ, cursor),
-                // Other than by POST comes a person with a browser, or what looks whether the port answers.
+                // Any method but POST comes from a person with a browser, or from a health check.
                 new Route(
                         "/",
                         Role.READ,

@@ -12,8 +12,8 @@ import tools.jackson.core.JsonGenerator;
 /**
  * An error in the form that Hrana's clients read.
  *
- * @param code by which programs tell errors apart: SQLite's primary name, or one of ours
- * @param extendedCode SQLite's, where it says more
+ * @param code what programs tell errors apart by: the name of SQLite's primary result code, or one of our own
+ * @param extendedCode the name of SQLite's extended result code; null if there is none
  */
 public record HranaError(
         String message, String code, @Nullable String extendedCode) {
@@ -45,7 +45,7 @@ public record HranaError(
         return new HranaError(message, "ARGS_INVALID");
     }
 
-    /** @param code as the engine gives it */
+    /** Converts an error code of the engine, with its message. */
     static HranaError of(int code, String message) {
         return switch (code) {
             case SqlErrors.REFUSED -> blocked(message);

@@ -8,7 +8,9 @@ final class HranaException extends RuntimeException {
     private final int status;
     private final HranaError error;
 
-    /** @param status for a request as a whole */
+    /**
+     * @param status the HTTP status, used if the whole request fails
+     */
     HranaException(int status, HranaError error) {
         super(error.message(), null, false, false);
         this.status = status;

@@ -15,13 +15,17 @@ final class IdempotencyHeader {
         this.key = key;
     }
 
-    /** Null when the request has none. */
+    /** Returns the request's key, or null if it has none. */
     static @Nullable IdempotencyHeader of(HttpServletRequest request) {
         String key = request.getHeader(NAME);
         return key == null ? null : new IdempotencyHeader(key);
     }
 
-    /** @throws HranaException the second time */
+    /**
+     * Returns the key, for the one write that it belongs to.
+     *
+     * @throws HranaException if the key has already been taken
+     */
     String take() {
         if (taken) {
             throw notOneWrite();

@@ -24,8 +24,8 @@ final class Json {
     private static final Base64.Encoder BASE64 = Base64.getEncoder().withoutPadding();
 
     /**
-     * The body's length is capped before it gets here, so a string may be as long as the body. Neither closes nor flushes
-     * what it writes to: short replies then get a Content-Length.
+     * Creates parsers and generators. A string may be as long as the body, whose length is limited earlier. Generators
+     * neither close nor flush their stream, so that short replies get a Content-Length.
      */
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -45,7 +45,11 @@ final class Json {
 
     private Json() {}
 
-    /** @throws HranaException when it is something else */
+    /**
+     * Parses a request body.
+     *
+     * @throws HranaException if the body is not JSON of that type
+     */
     static <T> T read(byte[] body, Class<T> type) {
         try {
             T read = MAPPER.readValue(body, type);
@@ -83,7 +87,7 @@ final class Json {
         return place.isEmpty() ? "" : ": see " + place.substring(1) + type;
     }
 
-    /** Several values in it stand on lines of their own. */
+    /** Returns a generator that writes each top-level value on a line of its own. */
     static JsonGenerator generator(OutputStream out) {
         return FACTORY.createGenerator(ObjectWriteContext.empty(), out);
     }
@@ -160,7 +164,7 @@ final class Json {
             json.writeStringProperty("type", "float");
             json.writeName("value");
             if (number.isInfinite()) {
-                // Too great for a double, so nearly every parser reads an infinity.
+                // Too large for a double, so nearly every parser reads it as infinity.
                 json.writeNumber(number > 0 ? "9e999" : "-9e999");
             } else {
                 json.writeNumber(number);

@@ -101,7 +101,7 @@ final class PipelineReply implements Reply {
                 json.writeBooleanProperty("is_autocommit", !stream.session.isInTransaction());
                 Json.endResponse(json);
             } else {
-                writeDone("close"); // which follows
+                writeDone("close"); // StreamHandler closes the stream afterwards
             }
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone

@@ -11,7 +11,9 @@ interface Reply {
     /** Creates replies of one kind. */
     interface Kind {
 
-        /** @param nextBaton by which the stream can be used again; null when the client is to take it for closed */
+        /**
+         * @param nextBaton the baton for the stream's next request; null if the client should consider it closed
+         */
         Reply to(
                 StreamRequests body,
                 ClientStream stream,
@@ -20,13 +22,13 @@ interface Reply {
                 JsonGenerator json);
     }
 
-    /** Does all that is to be done. */
+    /** Runs the request, and writes all of the reply but its end. */
     void run() throws IOException;
 
     /**
-     * Writes the end of the reply, on which the client may use the stream again.
+     * Writes the end of the reply. Once the client has it, it may use the stream again.
      *
-     * @param baseUrl for its next requests; null for the same as before
+     * @param baseUrl the URL for the client's next requests; null to keep the current one
      */
     void finish(@Nullable String baseUrl);
 }

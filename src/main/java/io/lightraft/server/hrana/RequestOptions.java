@@ -13,15 +13,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options in the URL of a request: {@code ?timeout=2500ms&level=none}, as with {@code /db/query}.
  *
- * @param reading how long it may take, and how fresh reads outside of transactions are
- * @param driver whether it comes from Lightraft's own driver, which knows more codes of errors than libSQL has
+ * @param reading how long the request may take, and how fresh reads outside of transactions are
+ * @param driver whether the request comes from Lightraft's own driver, which knows more error codes than libSQL
  */
 record RequestOptions(ReadOptions reading, boolean driver) {
 
     static final RequestOptions NONE = new RequestOptions(ReadOptions.DEFAULT, false);
     static final String CLIENT_HEADER = "Lightraft-Client";
 
-    /** @throws HranaException for a time or a level that is none */
+    /**
+     * Reads the options of a request.
+     *
+     * @throws HranaException if the timeout or the level is not valid
+     */
     static RequestOptions of(HttpServletRequest request) {
         String timeout = parameter(request, "timeout");
         String level = parameter(request, "level");
@@ -47,9 +51,9 @@ record RequestOptions(ReadOptions reading, boolean driver) {
     }
 
     /**
-     * Reads a parameter of the URL, null if there is none.
+     * Returns a parameter of the URL, or null if there is none.
      *
-     * @throws HranaException when one of them can't be read
+     * @throws HranaException if any parameter of the URL can't be decoded
      */
     static @Nullable String parameter(HttpServletRequest request, String name) {
         try {

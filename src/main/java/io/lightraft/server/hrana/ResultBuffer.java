@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds back a result until it is complete or long, so that a statement that fails among its first rows has an error and no
- * result. After {@link #columns} the next sink sees no failure.
+ * Holds back a result until it is complete or long, so that a statement that fails within its first rows gives an error
+ * and no result. The next sink never sees a failure after {@link #columns}.
  */
 final class ResultBuffer implements StepSink {
 
@@ -22,7 +22,7 @@ final class ResultBuffer implements StepSink {
     private final List<@Nullable Object[]> rows = new ArrayList<>();
     private long bytes;
     private int step;
-    /** Null while a result is on its way that was long. */
+    /** The columns of the result that is held back; null while a long result is being passed through. */
     private @Nullable List<Column> columns = List.of();
 
     ResultBuffer(StepSink next) {
@@ -71,7 +71,11 @@ final class ResultBuffer implements StepSink {
         columns = List.of();
     }
 
-    /** @throws IOException when it comes too late to be told: the connection has to be cut */
+    /**
+     * Passes a failure on.
+     *
+     * @throws IOException if rows have already been passed on; the connection has to be cut then
+     */
     @Override
     public void failed(int ofStep, HranaError error) throws IOException {
         if (columns == null) {

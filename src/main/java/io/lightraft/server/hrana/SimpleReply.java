@@ -23,7 +23,7 @@ final class SimpleReply implements Reply, StepSink {
     private final BatchRun batch;
     private final int statements;
     private final JsonGenerator json;
-    /** Whether the result at hand is one of the client's statements. */
+    /** Whether the current result belongs to one of the client's statements. */
     private boolean shown;
 
     /** @throws HranaException for a statement that begins or ends a transaction */
@@ -59,7 +59,7 @@ final class SimpleReply implements Reply, StepSink {
         json.writeEndArray();
     }
 
-    /** BEGIN and COMMIT, which the client has not sent. */
+    /** Whether the step is the BEGIN or the COMMIT that this class has added. */
     private boolean isOurs(int step) {
         return step == 0 || step > statements;
     }
@@ -115,7 +115,11 @@ final class SimpleReply implements Reply, StepSink {
         }
     }
 
-    /** @throws IOException when the COMMIT failed, behind results that say otherwise: the connection has to be cut */
+    /**
+     * Writes an error in the place of a result.
+     *
+     * @throws IOException if the COMMIT failed. The results before it claim success, so the connection has to be cut
+     */
     @Override
     public void failed(int step, HranaError error) throws IOException {
         if (step > statements) {

@@ -15,7 +15,11 @@ public interface StepSink {
 
     void row(@Nullable Object[] values) throws IOException;
 
-    /** @param insertedRowid null when the statement inserts nothing */
+    /**
+     * Ends the result of a step that succeeded.
+     *
+     * @param insertedRowid the last inserted rowid; null unless the statement is an INSERT or a REPLACE
+     */
     void done(long rowsAffected, @Nullable Long insertedRowid) throws IOException;
 
     void failed(int step, HranaError error) throws IOException;

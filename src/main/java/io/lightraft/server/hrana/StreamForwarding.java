@@ -43,7 +43,11 @@ final class StreamForwarding {
         this.clients = clients;
     }
 
-    /** @throws HranaException when there is no answer */
+    /**
+     * Forwards a request to a node, and copies its reply to the response.
+     *
+     * @throws HranaException if the node gives no answer
+     */
     void forward(int node, byte[] body, HttpServletRequest request, HttpServletResponse response) throws IOException {
         if (request.getHeader(FORWARDED) != null) {
             throw ClientStreams.expired(); // the nodes don't agree on who is who
@@ -100,13 +104,13 @@ final class StreamForwarding {
             return body.read(piece);
         } catch (IOException e) {
             if (response.isCommitted()) {
-                throw e; // which cuts the connection
+                throw e; // this cuts the connection
             }
             throw failure(node, e);
         }
     }
 
-    /** Ends the reading of an answer that has begun. */
+    /** Closes the body of an answer that has begun, so that a read from it ends. */
     private static void endBody(CompletableFuture<HttpResponse<InputStream>> answer) {
         if (answer.isDone() && !answer.isCompletedExceptionally()) {
             try {
@@ -117,7 +121,10 @@ final class StreamForwarding {
         }
     }
 
-    /** A machine that has lost its power or its network ends no connection: then only the cluster knows. */
+    /**
+     * Whether the cluster reports a node as unreachable. A machine that has lost its power or its network closes no
+     * connection, so there is no other sign.
+     */
     private boolean isLost(int node) {
         return status.get().members().stream()
                 .anyMatch(some -> some.member().nodeId() == node && Boolean.FALSE.equals(some.reachable()));

@@ -26,9 +26,9 @@ final class StreamHandler implements HttpRequestHandler {
     private static final long PATIENT_NANOS = 100_000_000;
 
     /**
-     * In this version a reply can say that a transaction is over, so it says too that a stream is: clients in Rust would use
-     * the baton forever after any status but 200. In version 2 only the status keeps clients from going on outside the
-     * transaction that they believe in.
+     * The path prefix of Hrana 3. There a reply can say that a transaction is over, so an expired stream is reported in
+     * a normal reply, too: Rust clients would reuse the baton forever after any status but 200. In version 2 only an
+     * error status stops clients from going on outside the transaction that they believe is open.
      */
     private static final String TELLS_OF_TRANSACTIONS = "/v3/";
 
@@ -41,8 +41,10 @@ final class StreamHandler implements HttpRequestHandler {
     private final ClientWatch clients;
 
     /**
-     * @param contentType of the replies; clients compare the whole of it
-     * @param keepsStreams whether they tell how a stream goes on
+     * Creates the handler for one kind of request.
+     *
+     * @param contentType the content type of the replies; clients compare the whole string
+     * @param keepsStreams whether the replies have a baton, with which a client can continue its stream
      */
     StreamHandler(
             Reply.Kind kind,
@@ -102,7 +104,10 @@ final class StreamHandler implements HttpRequestHandler {
         }
     }
 
-    /** Keeps a stream as it was where its request finds no room. One with a transaction always does. */
+    /**
+     * Refuses the request if the node is too busy, and then keeps its stream under the same baton. A stream with an
+     * open transaction is never refused.
+     */
     private void checkRoom(ClientStream stream, @Nullable String baton) {
         if (stream.isInTransaction()) {
             return;
@@ -158,7 +163,7 @@ final class StreamHandler implements HttpRequestHandler {
             json.close();
             out.close();
         } catch (IOException | RuntimeException e) {
-            streams.end(nextBaton); // nobody has it
+            streams.end(nextBaton); // the client never got this baton
             throw e;
         } finally {
             answered.run();
@@ -168,7 +173,7 @@ final class StreamHandler implements HttpRequestHandler {
         }
     }
 
-    /** Refuses a request. The text comes by two names, as some clients read the one and some the other. */
+    /** Refuses a request. The text is sent as both "message" and "error", as clients differ in which they read. */
     private static void refuse(HttpServletResponse response, int status, HranaError error) throws IOException {
         response.resetBuffer();
         response.setStatus(status);

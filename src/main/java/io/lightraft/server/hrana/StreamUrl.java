@@ -21,9 +21,9 @@ final class StreamUrl {
     }
 
     /**
-     * What the client shall use from now on; null for the same as before.
+     * Returns the URL that the client should use from now on, or null to keep the current one.
      *
-     * @param baton of the stream that goes on; null when none does
+     * @param baton the baton to put into the URL; null for none
      */
     static @Nullable String next(HttpServletRequest request, @Nullable String baton) {
         if (baton == null) {

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * {@code GET /db/backup}: the database as a SQLite file, or with {@code fmt=sql} as SQL, of some {@code tables} only if so
- * wanted; {@code compress} packs either with gzip, and {@code vacuum} leaves out what deleted rows have left. With {@code noleader} it may be older than the latest write, and a node
- * that is cut off from the others gives it as well.
+ * {@code GET /db/backup}: sends the database as a SQLite file, or with {@code fmt=sql} as SQL, which {@code tables} can
+ * limit to some tables. {@code compress} gzips either form, and {@code vacuum} leaves out the space of deleted rows.
+ * With {@code noleader} the backup may miss the latest writes, but a node that is cut off can send it, too.
  */
 final class BackupEndpoint implements ApiHandler.Endpoint {
 
@@ -47,7 +47,7 @@ final class BackupEndpoint implements ApiHandler.Endpoint {
             } else {
                 backup.writeTo(content);
             }
-            content.close(); // after a failure the client has to see that the end is missing
+            content.close(); // not closed after a failure, so that the client sees that the end is missing
         }
     }
 
@@ -59,7 +59,10 @@ final class BackupEndpoint implements ApiHandler.Endpoint {
         }
     }
 
-    /** rqlite tells two kinds of SQLite files apart, by a setting of theirs that whoever opens one may change. */
+    /**
+     * Whether the format is SQL text. {@code binary} and {@code delete} are the same here: rqlite distinguishes them by
+     * a setting of the file that anyone who opens it can change.
+     */
     private static boolean isText(@Nullable String format) {
         if (format == null || format.equals("binary") || format.equals("delete")) {
             return false;

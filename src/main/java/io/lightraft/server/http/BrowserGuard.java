@@ -23,10 +23,10 @@ import org.springframework.web.cors.DefaultCorsProcessor;
  * database on localhost or behind a firewall. Such requests have headers that give them away:
  *
  * <ul>
- * <li>{@code Origin}, with whatever could write or show the page an answer;
- * <li>{@code Sec-Fetch-Mode}, with what a page embeds as an image or a script;
- * <li>{@code Host}, which is a name of the page's own when that was made to lead here (DNS rebinding), and the browser
- *     takes both for one site. An address can't be such a name.
+ * <li>{@code Origin}, on every request that could write, or whose answer the page could read;
+ * <li>{@code Sec-Fetch-Mode}, on requests for what a page embeds as an image or a script;
+ * <li>{@code Host}, which has the page's own host name if that name was pointed at this node (DNS rebinding). The
+ *     browser then treats both as one site. An IP address can't be abused that way.
  * </ul>
  *
  * The console's pages are allowed, as this port serves them. The host is checked first, as any page could claim to come
@@ -43,8 +43,10 @@ public final class BrowserGuard {
     private final CorsProcessor cors = new DefaultCorsProcessor();
 
     /**
-     * @param origins of pages that are allowed
-     * @param hosts by which clients know this node, besides localhost and the addresses of members
+     * Creates a guard that allows the given origins and host names.
+     *
+     * @param origins the origins of the pages that are allowed
+     * @param hosts the names by which clients know this node, besides localhost and the addresses of members
      */
     public BrowserGuard(List<String> origins, Collection<String> hosts, Supplier<ReplicaStatus> status) {
         this.hosts = hosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
@@ -55,7 +57,7 @@ public final class BrowserGuard {
         allowed.setMaxAge(PREFLIGHT_LIFE);
     }
 
-    /** @return false when the request is refused, and answered */
+    /** Whether the request may go on. If not, it has already been answered. */
     boolean admits(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String host = request.getServerName();
         String origin = request.getHeader("Origin");
@@ -79,14 +81,19 @@ public final class BrowserGuard {
         return cors.processRequest(allowed, request, response);
     }
 
-    /** A proxy may have ended TLS. The other way round, somebody on the way could have made the page. */
+    /**
+     * Whether the origin is this port itself. An https page may come over plain HTTP, as a proxy may have terminated
+     * TLS. An http page on an https port is refused, as a man in the middle could have made it.
+     */
     private static boolean isOwn(String origin, HttpServletRequest request) {
         String host = request.getHeader("Host");
         return origin.equalsIgnoreCase("https://" + host)
                 || origin.equalsIgnoreCase(request.getScheme() + "://" + host);
     }
 
-    /** @param host null or empty when a client doesn't say; browsers do */
+    /**
+     * @param host null or empty if the client names no host; browsers always name one
+     */
     private boolean isKnown(@Nullable String host) {
         if (host == null || ADDRESS.matcher(host).matches()) {
             return true;

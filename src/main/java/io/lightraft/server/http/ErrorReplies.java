@@ -26,7 +26,7 @@ final class ErrorReplies extends ErrorReportValve {
         StandardHost host = (StandardHost) context.getParent();
         Valve valve = new ErrorReplies();
         host.getPipeline().addValve(valve);
-        // The host adds one of the class that it is told, unless there is one.
+        // The host adds a valve of this class, unless it already has one.
         host.setErrorReportValveClass(valve.getClass().getName());
     }
 

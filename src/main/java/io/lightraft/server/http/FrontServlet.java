@@ -17,7 +17,7 @@ final class FrontServlet extends HttpServlet {
 
     private static final Logger log = LoggerFactory.getLogger(FrontServlet.class);
 
-    /** The version of rqlite whose interface this is: clients compare it with what they know. */
+    /** The rqlite version whose API this port implements. Clients compare it with the versions they know. */
     static final String API_VERSION = "v10.3.0";
 
     private final String node;
@@ -33,7 +33,7 @@ final class FrontServlet extends HttpServlet {
         this.routes = List.copyOf(routes);
     }
 
-    /** How many there have been. */
+    /** How many requests have come in so far. */
     long requests() {
         return requests.sum();
     }
@@ -42,7 +42,7 @@ final class FrontServlet extends HttpServlet {
     protected void service(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
         requests.increment();
-        // For the log. It stays, as the threads of this port serve no other node.
+        // For the log. It is never removed, as the threads of this port serve no other node.
         MDC.put("node", node);
         addCommonHeaders(response);
         if (!guard.admits(request, response) || request.getMethod().equals("OPTIONS")) {
@@ -59,7 +59,7 @@ final class FrontServlet extends HttpServlet {
         response.setStatus(HttpServletResponse.SC_NOT_FOUND);
     }
 
-    /** Answers a request, and logs what ends it unexpectedly, such as an exhausted heap. */
+    /** Answers a request, and logs unexpected failures, such as an exhausted heap. */
     private static void answer(Route route, HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
         try {

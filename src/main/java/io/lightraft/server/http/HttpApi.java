@@ -46,7 +46,7 @@ public final class HttpApi {
     }
 
     private static Route get(String path, Role role, ApiHandler.Endpoint endpoint) {
-        // Health checks ask by HEAD; Tomcat leaves the body out.
+        // Health checks use HEAD; Tomcat leaves the body out.
         return new Route(path, role, new ApiHandler(Set.of("GET", "HEAD"), endpoint));
     }
 

@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.WebApplicationContext;
 
 /**
- * The http port. A plain servlet handles SQL: Spring MVC would take half of the time of a short statement, and half of a
- * start. It only serves {@code /actuator} and {@code /admin}, which come a moment later.
+ * The http port. A plain servlet handles SQL, as Spring MVC would take half the time of a short statement, and half the
+ * startup time. Spring MVC serves only {@code /actuator} and {@code /admin}, which start a moment later.
  */
 public final class HttpListener implements AutoCloseable {
 
-    /** A query in a URL may be longer than the 8 KB of a usual request's head. */
+    /** The limit for a request's line and headers. A query in a URL may need more than the usual 8 KB. */
     private static final int MAX_HEAD_BYTES = 64 << 10;
 
     /** How long a client may be silent in the middle of a request, or before its first one. */
     private static final int SILENCE_MILLIS = 20_000;
 
     /**
-     * The threads for requests. Each write that waits for a leader holds one, and a node without a majority still has to
-     * answer others.
+     * The most threads for requests. Each write that waits for a leader holds one, and a node without a majority still
+     * has to answer other requests.
      */
     private static final int MAX_THREADS = 1_000;
 
@@ -44,11 +44,11 @@ public final class HttpListener implements AutoCloseable {
     private final TomcatPort server;
 
     /**
-     * Does not listen yet.
+     * Creates the listener. It doesn't listen until {@link #start}.
      *
-     * @param port 0 for any free one
-     * @param nodeIndex for the log
-     * @param sql all but {@code /actuator} and {@code /admin}
+     * @param port 0 for any free port
+     * @param nodeIndex this node's index, for the log
+     * @param sql all routes except {@code /actuator} and {@code /admin}
      * @param tls encrypts the port; null for plain HTTP
      */
     public HttpListener(
@@ -62,11 +62,11 @@ public final class HttpListener implements AutoCloseable {
             @Nullable Tls tls)
             throws IOException {
         List<Route> routes = new ArrayList<>(sql);
-        // What asks these can't log in, as a rule.
+        // Health probes usually can't log in.
         routes.add(new Route("/actuator/health/liveness", Role.ANYBODY, management));
         routes.add(new Route("/actuator/health/readiness", Role.ANYBODY, management));
         routes.add(new Route("/actuator*", Role.METRICS, management));
-        // The console's, and so everybody's who may look at anything.
+        // The console needs these, so they are open to every user who may see anything.
         routes.add(new Route("/admin/cluster", Role.METRICS, management));
         routes.add(new Route("/admin/login", Role.METRICS, management));
         routes.add(new Route("/admin/slow", Role.READ, management));
@@ -79,7 +79,7 @@ public final class HttpListener implements AutoCloseable {
             server.protocol().setFailedHandshakes(new RefusedCertificates()::handshakeFailed);
         }
         server.context().getPipeline().addValve(clients);
-        UnreadBody.install(server); // around the next, which still answers
+        UnreadBody.install(server); // before ErrorReplies, so that it reads the body after an error reply, too
         ErrorReplies.install(server.context());
         server.add("/", front);
     }
@@ -107,20 +107,22 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /**
-     * Adds what Spring MVC serves, once this has started. Takes seconds.
+     * Starts the paths that Spring MVC serves. Call this after {@link #start}; it takes seconds.
      *
-     * @param context not refreshed yet; closed with this
+     * @param context a context that is not refreshed yet; it is closed with this listener
      */
     public void startManagement(WebApplicationContext context) {
         management.start(context, front.getServletConfig());
     }
 
-    /** Answers with 404 what Spring MVC would serve: an application has an actuator of its own. */
+    /** Makes Spring MVC's paths answer 404. For an embedded node, whose application has an actuator of its own. */
     public void hasNoManagement() {
         management.isElsewhere();
     }
 
-    /** Takes no more connections, and ends each of those there are with its next answer: its client goes elsewhere. */
+    /**
+     * Accepts no new connections, and closes each open one after its next answer, so that its client goes elsewhere.
+     */
     public void stopAccepting() {
         server.protocol().setMaxKeepAliveRequests(1);
         server.protocol().closeServerSocketGraceful();
@@ -129,7 +131,7 @@ public final class HttpListener implements AutoCloseable {
     /** Takes no more requests, and waits for those that are under way. */
     public void stop(Duration timeout) {
         try {
-            // Who asks without a pause still has to hear that its connection ends.
+            // A client that sends requests without a pause still has to learn that its connection ends.
             long answered = -1;
             for (int i = 0; i < LAST_LOOKS && front.requests() != answered; i++) {
                 answered = front.requests();

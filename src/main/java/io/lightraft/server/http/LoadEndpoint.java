@@ -29,8 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class LoadEndpoint implements ApiHandler.Endpoint {
 
     /**
-     * The header that says what was repaired in the database, and what of it can't be used. The body has the form that
-     * clients know.
+     * The header that reports what was repaired in the database, and which parts of it can't be used. It is a header
+     * because the body must keep the form that clients know.
      */
     static final String NOTES = "Lightraft-Notes";
 
@@ -54,8 +54,8 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
     }
 
     /**
-     * Loads the body. An unknown outcome becomes an error in the result and not a status, after which some clients would
-     * repeat the request.
+     * Loads the body. An unknown outcome is reported in the result, not by a status: after an error status some clients
+     * would repeat the request.
      */
     private @Nullable StatementResult load(
             HttpServletRequest request, boolean replace, ReadOptions options, HttpServletResponse response)

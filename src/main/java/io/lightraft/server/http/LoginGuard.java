@@ -16,12 +16,12 @@ import org.slf4j.LoggerFactory;
  */
 final class LoginGuard {
 
-    /** A line for each call of the administration. */
+    /** Logs a line for each admin call. */
     private static final Logger audit = LoggerFactory.getLogger("io.lightraft.audit");
 
     /**
-     * The header by which scripts of web pages are known. The browser must not ask for a password in its own window for
-     * them.
+     * The value of {@code X-Requested-With} that marks requests from the scripts of web pages. For these the browser
+     * must not open its own password dialog.
      */
     private static final String SCRIPT = "XMLHttpRequest";
 
@@ -31,7 +31,7 @@ final class LoginGuard {
         this.login = login;
     }
 
-    /** @return false when the request is refused, and answered */
+    /** Whether the request may go on. If not, it has already been answered. */
     boolean admits(HttpServletRequest request, HttpServletResponse response, Role needed) throws IOException {
         User user = null;
         if (needed != Role.ANYBODY && login.isNeeded()) {
@@ -75,7 +75,7 @@ final class LoginGuard {
         return true;
     }
 
-    /** The path as it was sent: decoded it could have a blank in it, and name another user. */
+    /** Logs the call with its raw path: a decoded path could contain spaces, and so fake another user's name. */
     private static void logCall(HttpServletRequest request) {
         audit.info("{} {} by {}", request.getMethod(), request.getRequestURI(), User.describe(request));
     }

@@ -24,7 +24,7 @@ final class ManagementHandler implements HttpRequestHandler {
 
     /** Starts the context, which takes seconds. */
     void start(WebApplicationContext context, ServletConfig config) {
-        // Where the actuator looks for it.
+        // The actuator looks for the context here.
         config.getServletContext().setAttribute(WebApplicationContext.ROOT_WEB_APPLICATION_CONTEXT_ATTRIBUTE, context);
         DispatcherServlet starting = new DispatcherServlet(context);
         try {
@@ -35,7 +35,7 @@ final class ManagementHandler implements HttpRequestHandler {
         spring.complete(starting);
     }
 
-    /** Says that nothing will come: an application has an actuator of its own. */
+    /** Notes that Spring MVC will never start here, as the embedding application has an actuator of its own. */
     void isElsewhere() {
         spring.cancel(false);
     }

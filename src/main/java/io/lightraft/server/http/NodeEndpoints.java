@@ -38,7 +38,10 @@ final class NodeEndpoints {
         this.engine = engine;
     }
 
-    /** {@code GET /status}. With {@code key=store.leader} only that part of it; empty when there is none. */
+    /**
+     * {@code GET /status}. With {@code key=store.leader} it answers only that part, or an empty object if there is
+     * none.
+     */
     void status(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         Object part = describe(status.get(), User.of(request) != null);
         String key = query.get("key");
@@ -48,7 +51,7 @@ final class NodeEndpoints {
         answer(query, response, part);
     }
 
-    /** The voters by their ids; with {@code nonvoters} the others, too, and with {@code ver=2} as a list. */
+    /** {@code GET /nodes}: the voters by id. {@code nonvoters} adds the other members; {@code ver=2} gives a list. */
     void nodes(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         Map<String, Object> nodes = new TreeMap<>();
         members()
@@ -79,7 +82,9 @@ final class NodeEndpoints {
         return String.valueOf(member.member().nodeId());
     }
 
-    /** @param scheme of this port, and so of all nodes' */
+    /**
+     * @param scheme the scheme of this port, which is the same on all nodes
+     */
     private static Map<String, Object> describe(MemberStatus member, String scheme) {
         Map<String, Object> node = new LinkedHashMap<>();
         node.put("id", id(member));

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code qualify_columns}: puts the table's name before each column's, so that {@code SELECT *} from two tables
- * has no name twice.
+ * Implements {@code qualify_columns}: prefixes each column's name with its table's, so that {@code SELECT *} from two
+ * tables has no duplicate names.
  */
 final class QualifiedColumns implements ResultSink {
 
@@ -34,7 +34,10 @@ final class QualifiedColumns implements ResultSink {
         this.described = described;
     }
 
-    /** A query itself doesn't tell the tables, as each one would take longer. So they are asked for before. */
+    /**
+     * Wraps a sink so that it gets qualified column names. The tables are looked up beforehand: queries don't report
+     * them, as that would slow down every query.
+     */
     static ResultSink before(
             ResultSink sink, SqlEngine engine, Session session, List<Statement> statements, ReadOptions options)
             throws IOException {
@@ -49,13 +52,13 @@ final class QualifiedColumns implements ResultSink {
             throws IOException {
         try {
             List<ParsedStatement> parsed = ParsedStatement.parse(statement);
-            // The result is that of the last.
+            // Of several statements in one text, the last gives the result.
             return parsed.isEmpty()
                     ? List.of()
                     : engine.describe(session, parsed.get(parsed.size() - 1).statement(), options)
                             .columns();
         } catch (SqlFailure | ReplicaException.Rejected e) {
-            return List.of(); // which it will tell itself
+            return List.of(); // running the statement will report the error
         }
     }
 

@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * The parameters in a request's URL. They are read from the raw query string, as the servlet API would also read the body
- * of a form-encoded POST, which curl sends by default. Keys are case-sensitive, of several values the first one counts, a
- * flag is set when its key is present, whatever its value, and unknown keys are left alone.
+ * The parameters in a request's URL. They are read from the raw query string, as the servlet API would also read the
+ * body of a form-encoded POST, which curl sends by default. Keys are case-sensitive, and the first of several values
+ * counts. A flag is set when its key is present, whatever its value. Unknown keys are ignored.
  */
 final class QueryString {
 
     private static final List<String> DURATIONS = List.of("timeout", "freshness", "db_timeout", "linearizable_timeout");
     private static final List<String> INTEGERS = List.of("retries", "trailing_logs");
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
-    /** Keeps deadlines far from the range of a long of nanoseconds. */
+    /** The longest timeout. It keeps deadlines in nanoseconds from overflowing a long. */
     private static final Duration MAX_TIMEOUT = Duration.ofHours(24);
 
     private final Map<String, String> values;
@@ -33,8 +33,10 @@ final class QueryString {
     }
 
     /**
-     * @param raw as in the request line, null when there is none
-     * @throws HttpError 400 for a value that is no duration, no integer and so on
+     * Parses and checks a query string.
+     *
+     * @param raw the query string as in the request line; null if there is none
+     * @throws HttpError 400 if a value is not a valid duration, integer and so on
      */
     static QueryString parse(@Nullable String raw) {
         Map<String, String> values = new HashMap<>();
@@ -66,19 +68,19 @@ final class QueryString {
     }
 
     /**
-     * How long the request may take: somewhat less than was asked for, as clients hang up at that very moment and would not
-     * read why. Zero or less, which rqlite-jdbc sends for "no limit of mine", is the default.
+     * How long the request may take. It is a little less than the client asked for, as clients hang up at their timeout
+     * and would not read the error. Zero or less means the default; rqlite-jdbc sends that for "no limit of mine".
      */
     Duration timeout() {
         return asked().map(asked -> asked.multipliedBy(9).dividedBy(10)).orElse(DEFAULT_TIMEOUT);
     }
 
-    /** Whether the client has a deadline of its own, at which what runs for it is to end. */
+    /** Whether the client has set a timeout of its own, at which its running statements are cancelled. */
     boolean hasTimeout() {
         return asked().isPresent();
     }
 
-    /** The shorter one, as both end the request. */
+    /** Returns the shorter of {@code timeout} and {@code db_timeout}, as both end the request. */
     private Optional<Duration> asked() {
         return Stream.of("timeout", "db_timeout")
                 .map(this::duration)

@@ -12,7 +12,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.function.Supplier;
 
-/** {@code /readyz} and {@code /livez}: tell how this node is, with a line for each thing that has to be in order. */
+/** {@code /readyz} and {@code /livez}: report this node's health, with a line for each check. */
 final class ReadyEndpoints {
 
     private final Supplier<ReplicaStatus> status;
@@ -23,7 +23,7 @@ final class ReadyEndpoints {
         this.engine = engine;
     }
 
-    /** {@code GET /livez}: whether it works, also without a leader. Otherwise it helps to start it again. */
+    /** {@code GET /livez}: whether the node works, even without a leader. If it doesn't, a restart helps. */
     void live(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         tellWhetherItWorks(status.get(), response);
     }
@@ -37,8 +37,8 @@ final class ReadyEndpoints {
     }
 
     /**
-     * {@code GET /readyz}: whether it can serve. With {@code noleader} it is enough that it works; with {@code sync} it must
-     * also have all that is committed at this moment.
+     * {@code GET /readyz}: whether the node can serve. With {@code noleader} it only has to be live. With {@code sync}
+     * it must also have applied all that is committed at this moment.
      */
     void ready(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         ReplicaStatus now = status.get();

@@ -13,9 +13,9 @@ final class Refusal {
     private Refusal() {}
 
     /**
-     * Tells it by all names under which clients of this port look for an error.
+     * Sends the refusal. The message appears under every name that clients of this port read errors from.
      *
-     * @return false, as the request is not admitted
+     * @return always false, as the request is not admitted
      */
     static boolean send(HttpServletResponse response, int status, String code, String message) throws IOException {
         response.setStatus(status);

@@ -24,8 +24,8 @@ final class Replies {
     private Replies() {}
 
     /**
-     * Writes the results of a request that reads. What keeps the request as a whole from being done is answered with
-     * its status while nothing has left yet, and told in the reply itself afterwards.
+     * Writes the results of a request that reads. A failure of the whole request becomes an HTTP status if nothing has
+     * been sent yet; later it is reported in the body.
      */
     static void results(HttpServletResponse response, ReplyFormat format, boolean stopsAtFailure, Work work)
             throws IOException {
@@ -55,7 +55,7 @@ final class Replies {
         return new ResultWriter(response.getOutputStream(), format, reads, stopsAtFailure);
     }
 
-    /** A failure before anything has left: its status, and its message as a line of text. */
+    /** Answers a failure with its status, and its message as a line of text. Nothing may have been sent yet. */
     static void failure(HttpServletResponse response, RuntimeException failure) throws IOException {
         response.resetBuffer();
         int status = status(failure);
@@ -65,7 +65,7 @@ final class Replies {
         if (failure instanceof ReplicaException.Busy) {
             response.setHeader("Retry-After", "1");
         }
-        // As the text repeats what came with the request, no browser shall take it for a page.
+        // The text quotes the request, so browsers must not treat it as HTML.
         response.setHeader("X-Content-Type-Options", "nosniff");
         text(response, status, message(failure) + "\n");
     }

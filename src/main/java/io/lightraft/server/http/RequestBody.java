@@ -32,9 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class RequestBody {
 
-    /**
-     * The memory that a statement and its result take besides the text, which counts with a hundred thousand short ones.
-     */
+    /** The memory that a statement and its result take besides the text. It matters for 100,000 short statements. */
     private static final int BYTES_PER_STATEMENT = 32;
 
     private static final String AS_IN = ": send an array of statements, such as [\"SELECT 1\"]";
@@ -57,15 +55,17 @@ final class RequestBody {
         this.reader = reader;
     }
 
-    /** What the body takes of the node's memory, until the request is answered. */
+    /** Returns a share of the node's memory for one body. Close it when the request is answered. */
     RequestMemory.Share share(Duration timeout) {
         return reader.share(timeout);
     }
 
     /**
-     * @param mayBeEmpty whether a request without any is one
-     * @throws HttpError 400 for what can't be understood
-     * @throws BodyReader.TooLong before all of it is in memory
+     * Reads the statements in the body of a request.
+     *
+     * @param mayBeEmpty whether a request without statements is valid
+     * @throws HttpError 400 if the body can't be parsed
+     * @throws BodyReader.TooLong if the body is too long, before all of it is in memory
      */
     List<Statement> statements(HttpServletRequest request, RequestMemory.Share share, boolean mayBeEmpty)
             throws IOException {
@@ -84,7 +84,11 @@ final class RequestBody {
         return List.of(Statement.of(sql));
     }
 
-    /** @param charset that the client names: some write ISO-8859-1 unless they are told otherwise. Null for none */
+    /**
+     * Decodes the body as UTF-8, or else in the client's charset: some clients send ISO-8859-1 by default.
+     *
+     * @param charset the charset that the client names; null for none
+     */
     private static String text(byte[] body, @Nullable String charset) {
         try {
             return Utf8.decode(body, "the SQL");
@@ -96,7 +100,9 @@ final class RequestBody {
         }
     }
 
-    /** Whether the body is a JSON array, which no SQL is. JavaScript's fetch sends JSON as text/plain by default. */
+    /**
+     * Whether the body is a JSON array; no SQL begins with "[". JavaScript's fetch sends JSON as text/plain by default.
+     */
     private static boolean isArray(byte[] body) {
         int at = 0;
         while (at < body.length && body[at] <= ' ' && body[at] >= 0) {
@@ -106,9 +112,11 @@ final class RequestBody {
     }
 
     /**
-     * @param mayBeEmpty whether an array without elements is a request
+     * Parses a JSON array of statements.
+     *
+     * @param mayBeEmpty whether an empty array is valid
      * @return the statements, without those whose SQL is empty: they have no result
-     * @throws HttpError 400
+     * @throws HttpError 400 if the body is not such an array
      */
     private List<Statement> parse(byte[] body, boolean mayBeEmpty) {
         Object tree;

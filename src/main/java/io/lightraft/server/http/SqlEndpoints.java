@@ -27,18 +27,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /db/execute}, {@code /db/query} and {@code /db/request}: SQL over HTTP, each request with a session of its own.
+ * {@code /db/execute}, {@code /db/query} and {@code /db/request}: SQL over HTTP, each request with a session of its
+ * own.
  *
- * <p>A write that may or may not have been done is answered with 200 and an error in each result. Any other status would
- * be an invitation to do it twice: rqlite-js sends a POST again after 408, 413, 429 and all 5xx, and gorqlite after
- * everything but 200. An error in a result is an error for every client, and none of them repeats it. So only what is
- * known not to have been done has a status of its own.
+ * <p>A write that may or may not have been done is answered with 200 and an error in each result. Any other status
+ * would invite clients to do it twice: rqlite-js sends a POST again after 408, 413, 429 and all 5xx, and gorqlite after
+ * everything but 200. Every client treats an error in a result as an error, and none of them retries. So a write gets
+ * an error status only if it is known not to have been done.
  *
- * <p>With an {@code Idempotency-Key} sending it again is what is wanted, so then the answer is 503. A key that came with
+ * <p>With an {@code Idempotency-Key} a retry is safe and wanted, so then the answer is 503. A key that was used for
  * another request before is answered with 422.
  *
- * <p>With {@code queue}, rqlite answers before it writes. Here what is answered is done, with {@code wait} or without it;
- * the client only gets the number that it expects.
+ * <p>With {@code queue}, rqlite answers before it writes. Here the write is done before the answer, with or without
+ * {@code wait}; the client just gets the sequence number that it expects.
  */
 final class SqlEndpoints {
 
@@ -55,7 +56,7 @@ final class SqlEndpoints {
     private final SqlEngine engine;
     private final RequestBody body;
     private final ClientWatch clients;
-    /** The last number that a request was given. They increase, also over restarts. */
+    /** The last sequence number given to a {@code queue} request. The numbers increase, also across restarts. */
     private final AtomicLong lastNumber = new AtomicLong(System.currentTimeMillis() * 1_000_000);
 
     SqlEndpoints(SqlEngine engine, RequestBody body, ClientWatch clients) {
@@ -67,7 +68,7 @@ final class SqlEndpoints {
     /** {@code POST /db/execute}: statements that write, as one entry of the log. */
     void execute(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         try (RequestMemory.Share memory = body.share(query.timeout())) {
-            // Clients of rqlite's queue send an empty list to hear when all before it is done.
+            // Clients of rqlite's queue send an empty list to wait until all earlier writes are done.
             boolean mayBeEmpty = query.has("queue") && query.has("wait");
             write(body.statements(request, memory, mayBeEmpty), request, query, response);
         }
@@ -84,7 +85,10 @@ final class SqlEndpoints {
         }
     }
 
-    /** {@code POST /db/request}: statements of all kinds. Those that only read are a query, others a write with reads in it. */
+    /**
+     * {@code POST /db/request}: statements of any kind. If all of them only read, they run as a query; otherwise as a
+     * write that includes the reads.
+     */
     void request(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         try (RequestMemory.Share memory = body.share(query.timeout())) {
             List<Statement> statements = body.statements(request, memory, false);
@@ -133,7 +137,7 @@ final class SqlEndpoints {
                 throw ReplicaException.OutcomeUnknown.withKey();
             }
             error = Replies.message(e);
-        } catch (RuntimeException | OutOfMemoryError e) { // of a long result, say, behind the commit
+        } catch (RuntimeException | OutOfMemoryError e) { // for example from a long result, after the commit
             log.error("A write failed unexpectedly", e);
             error = "outcome unknown: " + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
         }
@@ -143,7 +147,7 @@ final class SqlEndpoints {
         results.finish(error, query.has("queue") ? lastNumber.incrementAndGet() : null);
     }
 
-    /** Runs a request that has statements, as long as its client is there. */
+    /** Runs the statements of a request, if it has any. Cancels them if the client disconnects. */
     private void run(
             List<Statement> statements,
             HttpServletRequest request,
@@ -177,15 +181,15 @@ final class SqlEndpoints {
         return keys.isEmpty() ? null : Utf8.decode(keys.get(0), "the " + KEY_HEADER);
     }
 
-    /** Zero is the same as none, as in rqlite. */
+    /** Returns the freshness that the client asks for, or null for none. Zero means none, as in rqlite. */
     private static @Nullable Duration freshness(QueryString query) {
         Duration asked = query.duration("freshness");
         return asked == null || asked.isZero() ? null : asked;
     }
 
     /**
-     * Linearizable when none is asked for, unlike in rqlite; an unknown one is weak, as in rqlite. freshness_strict, the
-     * promise that a local read is not behind what was committed, is kept by reading linearizably.
+     * Returns the read level. The default is linearizable, unlike in rqlite; an unknown level is weak, as in rqlite.
+     * {@code freshness_strict} promises that a local read is not behind the commits, so it makes the read linearizable.
      */
     private static ReadLevel level(QueryString query) {
         String asked = query.get("level");

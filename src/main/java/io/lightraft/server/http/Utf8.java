@@ -4,14 +4,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Reads text that clients send. What Java puts in the place of unreadable characters would be stored otherwise. */
+/** Decodes clients' text as strict UTF-8. Otherwise Java's replacement characters would end up in the database. */
 final class Utf8 {
 
     private Utf8() {}
 
     /**
-     * @param what it is, for the client
-     * @throws HttpError 400 when it is in another encoding
+     * Decodes UTF-8.
+     *
+     * @param what names the text in the error message
+     * @throws HttpError 400 if the bytes are not valid UTF-8
      */
     static String decode(byte[] text, String what) {
         try {
@@ -24,7 +26,7 @@ final class Utf8 {
         }
     }
 
-    /** The same of a text that has a character for each byte. */
+    /** Decodes UTF-8 from a string that has one character for each byte. */
     static String decode(String bytes, String what) {
         return decode(bytes.getBytes(StandardCharsets.ISO_8859_1), what);
     }

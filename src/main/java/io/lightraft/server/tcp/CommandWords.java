@@ -6,10 +6,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Divides what stands behind a dot command into words, as sqlite3 does. */
+/** Splits the arguments of a dot command into words, as sqlite3 does. */
 final class CommandWords {
 
-    /** A word, or what stands in quotes, in which double ones know backslashes. */
+    /** Matches a word or a quoted string. Backslash escapes work only in double quotes. */
     private static final Pattern WORD = Pattern.compile("\"((?:\\\\.|[^\"])*)\"?|'([^']*)'?|(\\S+)", Pattern.DOTALL);
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);

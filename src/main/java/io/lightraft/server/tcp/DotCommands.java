@@ -61,7 +61,7 @@ final class DotCommands {
                             + " .nullvalue .progress .prompt .scanstats .separator .stats .timeout .trace .width")
                     .split(" "));
 
-    /** The commands of sqlite3, of which the first letters are enough. */
+    /** The commands of sqlite3 that may be abbreviated to their first letters. */
     private static final List<String> ABBREVIATED =
             List.of((".databases .fullschema .headers .help .indexes .mode .nullvalue .parameter .print .quit .schema"
                             + " .separator .show .tables .timeout .timer .width")
@@ -99,7 +99,7 @@ final class DotCommands {
         this.out = out;
     }
 
-    /** Whether sqlite3 would bring data from a file, that what comes behind it relies on. */
+    /** Whether sqlite3 would read a file for this command. Later statements may rely on that file's data. */
     static boolean readsFile(String command) {
         return READS_FILE.matcher(command).lookingAt();
     }
@@ -160,7 +160,7 @@ final class DotCommands {
         return known ? meant.get(0) : command;
     }
 
-    /** All of it, or what is said of the commands that begin so. */
+    /** Prints the whole help, or only the entries of the commands that begin with the argument. */
     private void help(String argument, TableWriter table) throws IOException {
         String beginning = argument.startsWith(".") ? argument : "." + argument;
         StringBuilder found = new StringBuilder();
@@ -282,7 +282,7 @@ final class DotCommands {
         }
     }
 
-    /** People end commands as they end SQL. */
+    /** Removes trailing semicolons, as people end commands the way they end SQL. */
     private static String withoutSemicolon(String line) {
         int end = line.length();
         while (end > 0 && (line.charAt(end - 1) == ';' || Character.isWhitespace(line.charAt(end - 1)))) {

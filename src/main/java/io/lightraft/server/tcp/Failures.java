@@ -13,17 +13,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers what has failed in an nc session, and decides what therefore must not be run or committed:
+ * Remembers what has failed in an nc session, and decides what must not run or commit as a result:
  *
  * <pre>
- * any statement                          no write runs behind it on its line, which sqlite3 leaves off there
+ * any statement                          no later write on its line runs, as sqlite3 abandons the line there
  * a statement within a transaction       COMMIT rolls back
- * one that rolled its transaction back   nothing runs up to COMMIT or ROLLBACK: it was meant to be part of it
+ * one that rolled its transaction back   nothing runs up to COMMIT or ROLLBACK: it was meant for that transaction
  * a write, by Lightraft's fault          no write runs until .continue: it may rely on the missing one
- * COMMIT, with TEMP objects left         the same: in SQLite they would be there still
+ * COMMIT, with TEMP objects left         no write runs until .continue: in SQLite they would still exist
  * </pre>
  *
- * What a ROLLBACK undoes is not missing. Confined to the session.
+ * A write that a ROLLBACK undoes does not count as missing. Confined to the session.
  */
 final class Failures {
 
@@ -38,7 +38,7 @@ final class Failures {
 
     private static final Set<String> ONLY_READ = Set.of("SELECT", "VALUES", "EXPLAIN");
 
-    /** How many statements get a line that says that they were not run; a dump may have a hundred thousand more. */
+    /** How many skipped statements get a "not run" line. A dump may have a hundred thousand more. */
     private static final int MAX_REPORTED = 10;
 
     private record Failure(int line, String message) {}
@@ -48,7 +48,7 @@ final class Failures {
 
     private final Savepoints<State> savepoints = new Savepoints<>();
 
-    /** The first one, that COMMIT tells. */
+    /** The first failure in the open transaction, which COMMIT reports. */
     private @Nullable Failure inTransaction;
 
     /** The TEMP objects of the open transaction, with the lines that made them. */
@@ -58,7 +58,7 @@ final class Failures {
     private boolean transactionLost;
     private @Nullable Failure missingWrite;
     private boolean missingReported;
-    /** How many were not run for the present reason. */
+    /** How many statements were not run for the current reason. */
     private int notRun;
 
     private int uncounted;
@@ -102,7 +102,7 @@ final class Failures {
         notRun = 0;
     }
 
-    /** A statement within a transaction. */
+    /** Notes that a statement in a transaction has succeeded, to track the transaction's TEMP objects. */
     void succeeded(TypedStatement typed) {
         SqlHead head = typed.parsed().text().head();
         String name = String.valueOf(head.table()).toLowerCase(Locale.ROOT);
@@ -117,7 +117,7 @@ final class Failures {
         lineFailed = false;
     }
 
-    /** A transaction has not begun, or a statement has ended it that was not to do so, by OR ROLLBACK say. */
+    /** Notes that a transaction could not begin, or that a statement has ended it unexpectedly, say by OR ROLLBACK. */
     void transactionLost() {
         transactionLost = true;
         notRun = 0;
@@ -149,7 +149,7 @@ final class Failures {
         return new State(inTransaction, missingWrite, new LinkedHashMap<>(temporary));
     }
 
-    /** Whether it commits the open transaction. */
+    /** Whether this statement commits the open transaction. */
     boolean commits(TransactionControl control) {
         return control.kind() != Kind.ROLLBACK && savepoints.isEndedBy(control);
     }
@@ -167,7 +167,7 @@ final class Failures {
         return inTransaction != null && (bail != Bail.OFF || transactionLost || missingWrite != null);
     }
 
-    /** Null when the transaction may be committed. */
+    /** Returns why COMMIT has to roll back, or null if the transaction may be committed. */
     @Nullable
     String whyNotCommitted() {
         Failure failure = inTransaction;
@@ -180,7 +180,7 @@ final class Failures {
         return !transactionLost && (!holdWrites() || !isWrite(typed));
     }
 
-    /** The line for a statement that may not run; null for one that is only counted. */
+    /** Counts a statement that may not run, and returns the message for it; null once there have been too many. */
     @Nullable
     String notRun(TypedStatement typed, boolean withinTransaction) {
         Failure missing = missingWrite;
@@ -205,8 +205,8 @@ final class Failures {
     }
 
     /**
-     * A line, once, for who reads "retry" and would do so; empty when none is needed. A BEGIN behind a transaction that
-     * was lost needs no .continue.
+     * Returns a line that asks for .continue, for users who read "retry" in an error and would just do so. It is given
+     * once; otherwise the result is empty. A BEGIN after a lost transaction needs no .continue.
      */
     String notice(boolean inTransaction) {
         if (missingWrite == null || missingReported || inTransaction || transactionLost || endSession()) {
@@ -222,7 +222,7 @@ final class Failures {
         return count();
     }
 
-    /** A line that says how many statements were not run, empty when none. */
+    /** Returns a line that says how many statements were not run, empty if none, and resets the count. */
     String count() {
         int count = uncounted;
         uncounted = 0;
@@ -230,7 +230,7 @@ final class Failures {
         return count == 0 ? "" : count + (count == 1 ? " statement was" : " statements were") + " not run\n";
     }
 
-    /** Whether what comes behind it may rely on it. */
+    /** Whether the statement counts as a write, that is, whether later statements may rely on it. */
     private static boolean isWrite(TypedStatement typed) {
         SqlText text = typed.parsed().text();
         if (DotCommands.readsFile(text.sql())) {

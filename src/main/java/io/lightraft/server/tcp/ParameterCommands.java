@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@code .parameter}, which sets values for the parameters of later statements, as in sqlite3. Once a session has used
- * it, a parameter without a value is NULL, also as there. Confined to the session.
+ * Runs {@code .parameter}, which sets values for the parameters of later statements, as in sqlite3. Once a session has
+ * used it, a parameter without a value is NULL, also as in sqlite3. Confined to the session.
  */
 final class ParameterCommands {
 
@@ -76,7 +76,7 @@ final class ParameterCommands {
         }
     }
 
-    /** Takes an expression, or, where SQLite finds none in it, the text itself. */
+    /** Sets a parameter to the value of an SQL expression, or to the text itself if that is not a valid expression. */
     private void set(String name, String text, TableWriter table) throws IOException {
         Statement expression = query("(" + text + "\n)", List.of());
         List<ParsedStatement> parsed = ParsedStatement.parse(expression);

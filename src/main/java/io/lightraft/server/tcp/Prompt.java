@@ -9,9 +9,9 @@ import java.io.Writer;
  *
  * <pre>
  * lightraft=#     a statement can begin
- * lightraft-#     one goes on
+ * lightraft-#     a statement continues
  * lightraft=*#    a transaction is open
- * lightraft=!#    COMMIT will not commit it
+ * lightraft=!#    COMMIT will roll the transaction back
  * </pre>
  */
 final class Prompt {
@@ -33,7 +33,7 @@ final class Prompt {
         write(lineEnd, session.isInTransaction());
     }
 
-    /** Writes the prompts of the lines that ended behind a statement. */
+    /** Writes a prompt for each line that ended after this statement. */
     void writeBehind(TypedStatement typed, boolean inTransaction) throws IOException {
         for (int i = 0; i < typed.lineEnds().length(); i++) {
             write(typed.lineEnds().charAt(i), inTransaction);

@@ -26,7 +26,7 @@ import org.slf4j.MDC;
 
 /**
  * The port for people with nc: SQL in, tables out. Each client has a session of its own, and none can block another,
- * whatever it sends or doesn't read. {@link #start} and {@link #stop} are for one thread.
+ * whatever it sends or doesn't read. Call {@link #start} and {@link #stop} from one thread.
  */
 public final class QueryListener {
 
@@ -35,11 +35,10 @@ public final class QueryListener {
     private static final int BACKLOG = 1024;
     private static final long ACCEPT_PAUSE_MILLIS = 100;
     /**
-     * How long it may take to notice that the client of a running statement has gone, which may keep others from
-     * writing.
+     * The longest pause between two checks for lost clients. A lost client's statement may keep others from writing.
      */
     private static final long MAX_PAUSE_MILLIS = 1_000;
-    /** How long clients may take to hear how their statements ended when the listener stops. */
+    /** How long sessions get, when the listener stops, to tell their clients how the cancelled statements ended. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
     private final String bindAddress;
@@ -57,9 +56,11 @@ public final class QueryListener {
     private @Nullable Thread acceptor;
 
     /**
-     * @param bindPort 0 for any free one, see {@link #port}
+     * Creates the listener. It doesn't listen until {@link #start}.
+     *
+     * @param bindPort 0 for any free port; see {@link #port}
      * @param status must know the node's id when {@link #start} is called
-     * @param tls encrypts the sessions; null for plain ones
+     * @param tls encrypts the sessions; null for plain TCP
      */
     public QueryListener(
             String bindAddress,
@@ -123,7 +124,7 @@ public final class QueryListener {
                 failing = false;
                 admit(socket, nodeId, threads);
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                // Out of file descriptors or threads, as a rule: sessions that end give some back.
+                // Usually out of file descriptors or threads. Sessions that end will free some.
                 if (!isStopped() && !failing) {
                     LOG.warn("Can't accept a client, going on: {}", e.toString());
                 }
@@ -139,7 +140,7 @@ public final class QueryListener {
             return;
         }
         try {
-            // The handshake is the session's: a client that doesn't go on with it holds up nobody else.
+            // The session does the handshake, so that a client that stalls in it holds up nobody else.
             Socket talk = tls == null ? socket : tls.createSocket(socket, null, false);
             QuerySession session = new QuerySession(
                     socket, talk, nodeId, engine, memory, status, options, login, refusedCertificates, threads);
@@ -205,8 +206,8 @@ public final class QueryListener {
     }
 
     /**
-     * Takes no more clients, and lets the statements that run now finish within the grace time. Then it cancels them, and
-     * closes all connections as soon as their clients know. Afterwards nobody can connect.
+     * Accepts no more clients, and lets running statements finish within the grace period. Then it cancels them, and
+     * closes all connections as soon as their clients have been told. Afterwards nobody can connect.
      */
     public void stop() throws IOException {
         if (isStopped()) {
@@ -227,7 +228,7 @@ public final class QueryListener {
         sessions.forEach(QuerySession::abort);
     }
 
-    /** The kernel keeps a closed port open, and takes clients, as long as a thread is in a call that accepts one. */
+    /** Waits for the acceptor thread. The kernel keeps a closed port open while a thread is blocked in accept. */
     private void awaitAcceptorsEnd() throws InterruptedException {
         if (acceptor != null) {
             acceptor.join(Math.max(1, options.shutdownGraceMillis()));

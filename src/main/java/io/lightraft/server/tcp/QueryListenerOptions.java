@@ -1,13 +1,13 @@
 package io.lightraft.server.tcp;
 
 /**
- * The listener's limits.
+ * The limits of the nc port.
  *
- * @param maxStatementBytes the longest statement with its comments; a client that sends more is told so and its
- *     session ends
- * @param maxSessions sessions at once; a client too many is told so and refused
- * @param writeTimeoutMillis a session ends when its client takes nothing for so long
- * @param statementTimeoutMillis the deadline of each statement
+ * @param maxStatementBytes the longest statement, including its comments; a client that sends more gets an error, and
+ *     its session ends
+ * @param maxSessions the most sessions at once; further clients are refused with an error
+ * @param writeTimeoutMillis a session ends when its client reads nothing for this long
+ * @param statementTimeoutMillis the timeout of each statement
  * @param shutdownGraceMillis how long running statements may take when the listener stops
  */
 public record QueryListenerOptions(

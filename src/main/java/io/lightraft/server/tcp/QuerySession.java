@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's session on the port for nc. {@link #run} belongs to the session's thread; the other methods may be called
- * from any.
+ * One client's session on the nc port. {@link #run} belongs to the session's thread; the other methods may be called
+ * from any thread.
  */
 final class QuerySession implements Runnable {
 
@@ -36,10 +36,10 @@ final class QuerySession implements Runnable {
     private static final int CHUNK_BYTES = 16 * 1024;
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    // A socket closed while input is unread is reset, which may cost the client our last words.
+    // A socket that is closed with unread input is reset, and the client may then lose our last output.
     private static final int LINGER_MILLIS = 1000;
 
-    // A blocked writer is woken when a third of the buffer is free: in one that has grown to megabytes, a client that
+    // A blocked writer is woken when a third of the buffer is free. If the buffer grew to megabytes, a client that
     // reads slowly would look like one that doesn't read.
     private static final int SEND_BUFFER_BYTES = 128 * 1024;
 
@@ -59,13 +59,16 @@ final class QuerySession implements Runnable {
     private final QueryShell shell;
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean working;
-    /** Whether the client was sent a byte to see whether it is there. Watchdog only. */
+    /** Whether the client was sent a probe byte, to see whether it is still there. Used only by the watchdog. */
     private boolean asked;
 
     private volatile boolean stopping;
 
     /**
-     * @param wire carries what is said on the socket, encrypted perhaps; else the same one. Closed in the end
+     * Creates the session of an accepted connection.
+     *
+     * @param wire the TCP socket; it is closed when the session ends
+     * @param socket the TLS socket on top of {@code wire}, or {@code wire} itself without TLS
      */
     QuerySession(
             Socket wire,
@@ -119,7 +122,7 @@ final class QuerySession implements Runnable {
     private void shakeHands() throws IOException {
         if (socket instanceof SSLSocket encrypted) {
             try {
-                // One that doesn't go on would hold a session for ever: the watchdog sees only what is written.
+                // A stalled handshake would hold a session forever, as the watchdog only watches output.
                 wire.setSoTimeout(HANDSHAKE_MILLIS);
                 encrypted.startHandshake();
                 wire.setSoTimeout(0);
@@ -199,7 +202,7 @@ final class QuerySession implements Runnable {
     void stop() {
         stopping = true;
         try {
-            // A read that waits for the client returns.
+            // Wakes up a read that waits for the client.
             wire.shutdownInput();
         } catch (IOException e) {
             LOG.trace("Session with {} is gone already", socket.getRemoteSocketAddress());
@@ -224,7 +227,10 @@ final class QuerySession implements Runnable {
         }
     }
 
-    /** Ends the session when its client takes nothing for so long, or is gone while a statement runs. Watchdog only. */
+    /**
+     * Ends the session if its client has read nothing for the write timeout, or is gone while a statement runs. Called
+     * only by the watchdog.
+     */
     void watch(long writeTimeoutNanos, TcpConnections connections) {
         if (wire.isClosed()) {
             return;
@@ -242,7 +248,7 @@ final class QuerySession implements Runnable {
         }
     }
 
-    /** The end of the input doesn't tell whether anybody is there: {@code nc -N} ends it and goes on reading. */
+    /** Whether the client is gone. The end of the input doesn't prove it: {@code nc -N} ends it and goes on reading. */
     private boolean hasLostClient(TcpConnections connections) {
         State state = connections.of(wire);
         boolean asks = state == State.CLOSED || state == State.INPUT_ENDED && !asked;

@@ -51,7 +51,7 @@ final class QueryShell implements StatementReader.Receiver {
     private final Prompt prompt;
     private final ParameterCommands parameters;
     private final DotCommands dotCommands;
-    /** Statements that have come and were not run yet. */
+    /** Statements that have arrived and have not run yet. */
     private final List<TypedStatement> pending = new ArrayList<>();
 
     private int pendingChars;
@@ -104,10 +104,7 @@ final class QueryShell implements StatementReader.Receiver {
         return !settings.quit;
     }
 
-    /**
-     * Runs the statements that have come. To be called before waiting for input: until then others may come to run with
-     * them.
-     */
+    /** Runs the pending statements. Call this before waiting for input; until then more statements may join them. */
     void runPending() throws IOException {
         int next = 0;
         while (next < pending.size() && !isOver()) {
@@ -122,7 +119,7 @@ final class QueryShell implements StatementReader.Receiver {
         pendingChars = 0;
     }
 
-    /** Runs one that begins or ends a transaction, or a part of it. */
+    /** Runs a transaction control statement, such as BEGIN, COMMIT or SAVEPOINT. */
     private void runControl(TypedStatement typed) throws IOException {
         TransactionControl control = typed.parsed().control();
         boolean ends = control.ends();
@@ -149,7 +146,10 @@ final class QueryShell implements StatementReader.Receiver {
         }
     }
 
-    /** @return how many were answered: what stands behind a failure may not be meant to run */
+    /**
+     * Runs statements together, and returns how many were answered. Those after a failure may be left unanswered, as
+     * they may not be meant to run.
+     */
     private int runTogether(List<TypedStatement> typed) throws IOException {
         out.flush(); // these may take long
         AnswerPrinter answers = new AnswerPrinter(typed);
@@ -190,7 +190,7 @@ final class QueryShell implements StatementReader.Receiver {
         }
     }
 
-    /** Whatever keeps a request from being done becomes its answer. */
+    /** Runs a request, and reports any failure to the sink as its answer. */
     private void answer(Request request, ResultSink sink) throws IOException {
         boolean timed = settings.timer;
         long startNanos = System.nanoTime();
@@ -204,7 +204,7 @@ final class QueryShell implements StatementReader.Receiver {
             LOG.error("A statement failed in a way that is not the statement's fault", e);
             sink.failed(SqlErrors.OUTCOME_UNKNOWN, "internal error (" + e + "). The node's log says more.");
         } catch (OutOfMemoryError e) {
-            // Mostly of a few huge values at once, which are free again now: a reason to end neither session nor node.
+            // Usually caused by a few huge values, which are free again now. Neither session nor node has to end.
             LOG.error("A statement needed more memory than there is: {}", e.getMessage());
             sink.failed(
                     SqlErrors.OUTCOME_UNKNOWN,
@@ -261,7 +261,7 @@ final class QueryShell implements StatementReader.Receiver {
         return settings.quit || failures.endSession() || stopping.getAsBoolean();
     }
 
-    /** The last words to a client. */
+    /** Runs the pending statements, and writes the session's closing messages. */
     void end() throws IOException {
         runPending();
         if (session.isInTransaction()) {
@@ -273,11 +273,13 @@ final class QueryShell implements StatementReader.Receiver {
         }
     }
 
-    /** Shows the answers to statements that run together, with the prompts that come between them when they are typed. */
+    /**
+     * Prints the answers to statements that run together, with prompts in between, as if they were typed one by one.
+     */
     private final class AnswerPrinter implements ResultSink {
 
         private final List<TypedStatement> typed;
-        /** Whether a transaction was open before. */
+        /** Whether a transaction was open before these statements. */
         private final boolean inTransaction = session.isInTransaction();
 
         private @Nullable TableWriter open;

@@ -27,7 +27,7 @@ final class SchemaCommands {
             + " AND iif(?1 = '', tbl_name NOT LIKE 'sqlite\\_%' ESCAPE '\\', tbl_name LIKE ?1)"
             + " ORDER BY tbl_name, type NOT IN ('table', 'view'), rowid";
 
-    /** Of sqlite3, which change how it prints. */
+    /** The options of sqlite3's {@code .schema}. They only change how it prints, and are ignored here. */
     private static final Pattern OPTIONS = Pattern.compile("^(--?(indent|nosys)\\b\\s*)+");
 
     private final SqlEngine engine;
@@ -42,12 +42,16 @@ final class SchemaCommands {
         this.out = out;
     }
 
-    /** @param pattern as for LIKE; empty for all */
+    /**
+     * @param pattern a LIKE pattern for the names; empty for all tables
+     */
     void listTables(String pattern, TableWriter table) throws IOException {
         query(new Statement(TABLES_AND_VIEWS, List.of(unquoted(pattern)), Map.of()), table);
     }
 
-    /** @param pattern for the names of their tables */
+    /**
+     * @param pattern a LIKE pattern for the names of the indexed tables; empty for all indexes
+     */
     void listIndexes(String pattern, TableWriter table) throws IOException {
         query(new Statement(INDEXES, List.of(unquoted(pattern)), Map.of()), table);
     }
@@ -56,18 +60,18 @@ final class SchemaCommands {
         query(Statement.of("PRAGMA database_list"), table);
     }
 
-    /** The statements that made the tables whose names are like the argument, and what belongs to them. */
+    /** Prints the CREATE statements of the tables whose names match the argument, with their indexes and triggers. */
     void print(String argument, TableWriter table) throws IOException {
         String pattern = OPTIONS.matcher(argument).replaceFirst("");
         query(new Statement(SCHEMA, List.of(unquoted(pattern)), Map.of()), new SchemaPrinter(pattern, table));
     }
 
-    /** Runs a query as if it were typed: within a transaction it shows what that has made. */
+    /** Runs a query as if it were typed, so within a transaction it sees that transaction's changes. */
     private void query(Statement statement, ResultSink sink) throws IOException {
         engine.run(session, statement, settings.readOptions(), sink);
     }
 
-    /** A name may be in quotes, or have spaces without them. */
+    /** Removes the quotes around a name. A name without quotes is kept whole, even if it has spaces. */
     private static String unquoted(String name) {
         List<String> words = CommandWords.of(name);
         return words.size() == 1 ? words.get(0) : name;

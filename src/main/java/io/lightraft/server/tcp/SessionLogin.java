@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** The login of an nc session. Confined to it. */
+/** The login of an nc session. Confined to the session. */
 final class SessionLogin {
 
     static final String COMMAND = ".login";
@@ -33,7 +33,7 @@ final class SessionLogin {
         session.usedBy(() -> User.describe(user, address));
     }
 
-    /** Whether somebody has to log in before anything runs: also when what was shown is no longer right. */
+    /** Whether the client has to log in before anything runs. Also true if its earlier login is no longer valid. */
     boolean isMissing() {
         try {
             return login.isNeeded() && (user == null || !user.equals(login.byHeader(shown, address)));

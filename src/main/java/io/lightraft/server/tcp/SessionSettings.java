@@ -5,14 +5,12 @@ import io.lightraft.sql.api.ReadOptions;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The settings that a client changes with dot commands: read level, freshness, timeout and so on. Confined to the session.
- */
+/** The settings of an nc session. Dot commands change all of them but the timeout. Confined to the session. */
 final class SessionSettings {
 
     ReadLevel readLevel = ReadLevel.LINEARIZABLE;
 
-    /** How old the leader's last word may be for a read of level none; null for any age. */
+    /** For reads of level none: the longest time since this node last heard from the leader; null for no limit. */
     @Nullable
     Duration freshness;
 

@@ -43,12 +43,12 @@ final class SessionThreads {
         working = Executors.newCachedThreadPool(new DaemonThreads(nodeId, "nc-statement"));
     }
 
-    /** An {@link OutOfMemoryError} says that there is no room for another thread. */
+    /** Starts a session's thread. Throws an {@link OutOfMemoryError} if no more threads can be created. */
     void start(Runnable session) {
         waiting.execute(session);
     }
 
-    /** Does work for the session that calls, and waits for it. */
+    /** Runs work for the calling session on a platform thread, and waits for it. */
     void run(Work work) throws IOException {
         if (!VIRTUAL) {
             work.run();

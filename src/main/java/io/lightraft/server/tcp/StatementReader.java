@@ -12,34 +12,38 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * Splits the input of an nc session into statements and dot commands, and passes each on as soon as its last byte is there.
- * Holds one of them at most. Confined to its session.
+ * Splits the input of an nc session into statements and dot commands, and passes each on as soon as its last byte
+ * arrives. Buffers at most one of them. Confined to its session.
  */
 final class StatementReader implements AutoCloseable {
 
     /** Receives the statements and commands, in order. Lines are counted from 1. */
     interface Receiver {
 
-        /** @param sql without its semicolon; may be empty */
+        /** Receives a statement, without its semicolon. It may be empty. */
         void statement(String sql, int line) throws IOException;
 
-        /** A line that begins with a dot; {@code .once} with its statement. */
+        /** Receives a line that begins with a dot. A {@code .once} comes together with its statement. */
         void command(String command, int line) throws IOException;
 
-        /** A statement or command that can't be run. */
+        /** Receives a statement or command that can't be run, and the reason. */
         void unreadable(String problem, String text, int line) throws IOException;
 
-        /** @param withinStatement whether something has begun that goes on in the next line */
+        /**
+         * Called at the end of each line.
+         *
+         * @param withinStatement whether a statement or a comment continues on the next line
+         */
         void lineEnded(boolean withinStatement) throws IOException;
 
         /** Whether a line ends a statement as a semicolon does. */
         boolean isLineByLine();
 
-        /** Whether whatever comes now is to be left alone. */
+        /** Whether the session is over, so that further input is ignored. */
         boolean isOver();
     }
 
-    /** The client sent what no session can go on from; says so in words for the client. */
+    /** The client sent input after which the session can't go on. The message is for the client. */
     static final class UnusableInputException extends IOException {
         UnusableInputException(String message) {
             super(message);
@@ -48,8 +52,8 @@ final class StatementReader implements AutoCloseable {
 
     private static final int USUAL_BYTES = 1024;
     /**
-     * What is still being read takes little memory, and claims it only beyond this: those that hold some and wait for
-     * more would have to be refused, as they could wait for each other.
+     * A statement that is still being read claims memory only beyond this size. Claiming earlier would get sessions
+     * refused: those that hold some memory and wait for more could deadlock.
      */
     private static final int UNCLAIMED_BYTES = 6 << 20;
 
@@ -73,7 +77,7 @@ final class StatementReader implements AutoCloseable {
     private byte[] text = new byte[USUAL_BYTES];
     private int length;
 
-    /** How much of the text is {@code .once} and its key, which stand before a statement. */
+    /** The length of the leading {@code .once KEY} in the text; 0 if there is none. */
     private int prefix;
 
     private RequestMemory.Share share;
@@ -84,8 +88,10 @@ final class StatementReader implements AutoCloseable {
     private boolean encodingKnown;
 
     /**
-     * @param maxBytes of one statement
-     * @param timeout how long a long one may wait for memory
+     * Creates the reader of a session.
+     *
+     * @param maxBytes the longest statement allowed
+     * @param timeout how long a long statement may wait for memory
      */
     StatementReader(int maxBytes, RequestMemory memory, Duration timeout, Receiver receiver) {
         this.maxBytes = maxBytes;
@@ -111,7 +117,7 @@ final class StatementReader implements AutoCloseable {
     private void take(int b) throws IOException {
         boolean newline = b == '\n';
         if (newline && length > prefix && text[length - 1] == '\r') {
-            length--; // everywhere, within texts too, as sqlite3's shell does
+            length--; // drops the CR even within string literals, as sqlite3's shell does
         }
         if (inCommand) {
             if ((b == ' ' || b == '\t') && !receiver.isLineByLine() && isOnceWithKey()) {
@@ -160,7 +166,7 @@ final class StatementReader implements AutoCloseable {
         text[length++] = (byte) b;
     }
 
-    /** Claims memory for what there is of the statement. While it waits the client is not read from. */
+    /** Claims memory for the statement read so far. While it waits, nothing is read from the client. */
     private void claimMemory() throws UnusableInputException {
         try {
             share.growTo(length);
@@ -185,7 +191,7 @@ final class StatementReader implements AutoCloseable {
                         .matches();
     }
 
-    /** Files that were joined have one in their midst. */
+    /** Whether the statement so far is a byte order mark. Concatenated files have such marks in the middle. */
     private boolean isByteOrderMark() {
         return length == prefix + 3 && text[prefix] == (byte) 0xEF && text[prefix + 1] == (byte) 0xBB;
     }
@@ -202,7 +208,7 @@ final class StatementReader implements AutoCloseable {
                 ? "a NUL character"
                 : sent.indexOf('\uFFFD') >= 0 ? problemOfEncoding(ByteBuffer.wrap(text, 0, length)) : "";
         if (length > USUAL_BYTES) {
-            text = new byte[USUAL_BYTES]; // a long one must not occupy memory twice while it runs
+            text = new byte[USUAL_BYTES]; // a long statement must not be in memory twice while it runs
         }
         length = 0;
         prefix = 0;
@@ -212,7 +218,7 @@ final class StatementReader implements AutoCloseable {
             if (!problem.isEmpty()) {
                 receiver.unreadable(problem + ". Nothing of it was run.", sent, firstLine);
             } else if (command) {
-                if (!sent.startsWith("#")) { // a comment to sqlite3's shell, and to people who know MySQL's
+                if (!sent.startsWith("#")) { // "#" begins a comment in sqlite3's shell, and in MySQL
                     receiver.command(sent, firstLine);
                 }
             } else {
@@ -224,7 +230,7 @@ final class StatementReader implements AutoCloseable {
         }
     }
 
-    /** Empty where the character that stands for unreadable ones was sent as such. */
+    /** Describes the first invalid byte. Empty if the bytes are valid UTF-8, so the client really sent U+FFFD. */
     private static String problemOfEncoding(ByteBuffer bytes) {
         try {
             StandardCharsets.UTF_8.newDecoder().decode(bytes);
@@ -234,7 +240,7 @@ final class StatementReader implements AutoCloseable {
         }
     }
 
-    /** PowerShell writes UTF-16 where one redirects a dump into a file. */
+    /** Refuses UTF-16, judging by the first two bytes. PowerShell writes it when a dump is redirected to a file. */
     private void checkEncoding(int b) throws UnusableInputException {
         if (first < 0) {
             first = b;
@@ -253,7 +259,7 @@ final class StatementReader implements AutoCloseable {
         share.close();
     }
 
-    /** The input has ended: a command needs no line break, but a statement its semicolon. */
+    /** Handles the end of the input. A last command runs without a line break, but a statement needs its semicolon. */
     void end() throws IOException {
         if (inCommand) {
             finish();

@@ -12,16 +12,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Linux knows of its connections while nothing is read or sent, which java.net doesn't tell. On other systems they are
- * {@link State#OPEN}, whatever has become of them. Asked at its first use, and not again. Confined to one thread.
+ * Looks up the state of TCP connections in Linux's /proc, as java.net can't tell it without reading or writing. On
+ * other systems every connection is {@link State#OPEN}. The lists are read once, on first use. Confined to one thread.
  */
 final class TcpConnections {
 
     enum State {
         OPEN,
-        /** The other side sends no more; it may be gone, or wait for answers. */
+        /** The other side has stopped sending. It may be gone, or be waiting for answers. */
         INPUT_ENDED,
-        /** It isn't in the system's list. That is read piece by piece, so one that is there may be missed. */
+        /** The connection isn't in the system's list. The list is read in pieces, so an open one may be missed. */
         CLOSED
     }
 
@@ -49,7 +49,7 @@ final class TcpConnections {
         return connections.isEmpty() ? State.OPEN : State.CLOSED;
     }
 
-    /** Empty where the system has no such list. */
+    /** Reads the system's lists of connections. Empty if the system has none. */
     private static List<String[]> list() {
         List<String[]> connections = new ArrayList<>();
         try {
@@ -64,7 +64,7 @@ final class TcpConnections {
         }
     }
 
-    /** An address as the lists have it: in words, as the processor reads them. */
+    /** Formats an address and a port as the lists do: in hex, as 32-bit words in the processor's byte order. */
     private static String place(InetAddress address, int port) {
         StringBuilder place = new StringBuilder();
         ByteBuffer words = ByteBuffer.wrap(address.getAddress()).order(ByteOrder.nativeOrder());

@@ -8,12 +8,14 @@ import java.util.List;
 /**
  * A statement of an nc session, and the line where it was typed.
  *
- * @param line where it begins in the session's input, from 1
- * @param lineEnds where the lines ended that came behind it, as {@link Prompt} calls it; each shows a prompt
+ * @param line the line where it begins in the session's input, counted from 1
+ * @param lineEnds a {@link Prompt} character for each line that ended after the statement; each shows a prompt
  */
 record TypedStatement(ParsedStatement parsed, int line, StringBuilder lineEnds) {
 
-    /** @param given one statement, or what could not be run as one */
+    /**
+     * @param given one statement, or text that could not be run as one
+     */
     static TypedStatement of(Statement given, int line) {
         List<ParsedStatement> parsed = ParsedStatement.parse(given);
         return new TypedStatement(
@@ -22,7 +24,7 @@ record TypedStatement(ParsedStatement parsed, int line, StringBuilder lineEnds) 
                 new StringBuilder(1));
     }
 
-    /** Whether the next one begins a line; false, too, while its line's end has not come. */
+    /** Whether this is the last statement on its line. False until the end of that line has arrived. */
     boolean endsLine() {
         return lineEnds.indexOf(String.valueOf(Prompt.BETWEEN_STATEMENTS)) >= 0;
     }

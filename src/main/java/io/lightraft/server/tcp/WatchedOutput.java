@@ -28,7 +28,7 @@ final class WatchedOutput extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        lastWriteNanos = System.nanoTime(); // before the lock is taken, or a young write would look old
+        lastWriteNanos = System.nanoTime(); // before the lock is taken, or a new write would look stuck
         writing.lock();
         try {
             out.write(bytes, offset, length);
@@ -41,15 +41,15 @@ final class WatchedOutput extends OutputStream {
         return writing.isLocked() && isSilentFor(nanos);
     }
 
-    /** Whether the last write began so long ago. */
+    /** Whether the last write began more than this long ago. */
     boolean isSilentFor(long nanos) {
         return System.nanoTime() - lastWriteNanos > nanos;
     }
 
     /**
-     * Sends a byte of urgent data, which no client sees that doesn't ask for it. Where the client is gone its machine resets
-     * the connection, and the next call fails. To be used sparingly: TCP has one urgent byte at a time, and an earlier one
-     * that the client has not come to yet becomes a part of the text.
+     * Probes the client with a byte of TCP urgent data, which it doesn't see unless it asks for it. If the client is
+     * gone, its machine resets the connection, and the next call returns false. Use this sparingly: TCP has one urgent
+     * byte at a time, and an earlier one that the client has not reached yet becomes part of the text.
      */
     boolean reachesClient() {
         if (!writing.tryLock()) {

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   QueryListener ─► QuerySession ─► StatementReader ─► QueryShell ─┬─► the engine
- *                    a connection    where one ends                 └─► DotCommands
+ *                    a connection    splits the input               └─► DotCommands
  *                                                        answers ─► table.TableWriter
  * </pre>
  */

@@ -16,13 +16,13 @@ public sealed interface Frame {
     /**
      * Commands that the sender wants the leader of {@code term} to append.
      *
-     * @param incarnation names one run of the sending process
+     * @param incarnation identifies one run of the sending process
      * @param term the term whose leader is meant; any other node ignores the frame
      * @param firstNumber the number of the first command; the others follow without a gap. Numbers count from 1 for
      *     each incarnation and term
      * @param settled the leader may forget its replies up to this number
      * @param timeoutMillis for each command, how long from now its origin waits for the outcome
-     * @param commands encoded by their origin, appended as they are
+     * @param commands the commands as their origin encoded them; they are appended unchanged
      */
     record Proposals(
             UUID incarnation,
@@ -39,7 +39,7 @@ public sealed interface Frame {
             }
         }
 
-        /** Converts deadlines to the time that is left until then, for a frame that was built with deadlines. */
+        /** For a frame that was built with deadlines: returns a copy with the time that is left until each deadline. */
         public Proposals asOf(long nowMillis) {
             List<Long> left = timeoutMillis.stream()
                     .map(deadline -> Math.max(0, deadline - nowMillis))
@@ -47,7 +47,7 @@ public sealed interface Frame {
             return new Proposals(incarnation, term, firstNumber, settled, left, commands);
         }
 
-        /** This frame without the commands before a number. */
+        /** Returns this frame without the commands whose numbers are below the given one. */
         public Proposals from(long number) {
             int skipped = (int) (number - firstNumber);
             return skipped <= 0
@@ -74,97 +74,101 @@ public sealed interface Frame {
             implements Frame {}
 
     /**
-     * A hash of the sender's state as of an index. Nodes that disagree at the same index have diverged.
+     * A hash of the sender's state at an index. Nodes that disagree at the same index have diverged.
      *
-     * @param content whether it is a hash of the whole content; else a running hash over the effects of all entries
-     * @param engine the database's release and the processor; different ones may compute differently
+     * @param content true for a hash of the whole content, false for a running hash over the effects of all entries
+     * @param engine the sender's SQLite release and processor type; different ones may compute different results
      */
     record Hash(boolean content, long index, String hash, String engine) implements Frame {}
 
     /**
      * The sender's state is wrong, and it asks the leader for a copy.
      *
-     * @param leastIndex up to which the copy must reach at least
+     * @param leastIndex the lowest log index that the copy must include
      */
     record StateWanted(long leastIndex) implements Frame {}
 
     /**
-     * The answer to a request for a vote by a node that is no member.
+     * The answer to a vote request from a node that is not a member.
      *
-     * @param index up to which the sender had applied the log when it said so
+     * @param index the sender's applied index when it answered
      */
     record NotMember(long index) implements Frame {}
 
     /**
-     * Whether the sender belongs to a cluster. So a node without data finds out whether there is a cluster, or one can
-     * begin.
+     * Says whether the sender belongs to a cluster. From these a node without data learns whether a cluster exists, or
+     * whether it may start a new one.
      */
     record Presence(Standing standing) implements Frame {}
 
     /**
      * A node without data asks the leader to make it a member.
      *
-     * @param incarnation names this run of its process
+     * @param incarnation identifies this run of the sender's process
      */
     record Join(UUID incarnation) implements Frame {}
 
     /**
      * The leader's answer to {@link Join}.
      *
-     * @param incarnation as in the question
-     * @param member false when the sender is no member of the cluster; the rest then means nothing
-     * @param term of the leader
-     * @param index up to which the node must have the log before it votes
+     * @param incarnation the incarnation from the {@link Join}
+     * @param member false if the asking node is not a member of the cluster; term and index then mean nothing
+     * @param term the leader's term
+     * @param index the index up to which the node must have the log before it votes
      */
     record Admission(UUID incarnation, boolean member, long term, long index) implements Frame {}
 
     /**
-     * The sender's wall clock. Only for peers that have told {@link FrameHandler#opened which rules they know}: older
-     * releases end a stream that has it.
+     * The sender's wall clock. Sent only to peers that have announced {@link FrameHandler#opened which rules they
+     * know}: older releases end the stream when they get this frame.
      */
     record Clock(long millis) implements Frame {}
 
     /**
-     * What became, at the sender, of an entry that it or the receiver can't apply. Only for peers whose release knows it, as
-     * {@link FrameHandler#opened its rules tell}: older ones end a stream that has it.
+     * What the sender has done with an entry that it or the receiver can't apply. Sent only to peers whose release
+     * knows this frame, judging by {@link FrameHandler#opened their rules}: older releases end the stream when they get
+     * it.
      *
-     * @param ordered whether an operator wants it given up
-     * @param missing raft ids of members for which the operator has spoken
+     * @param ordered whether an operator has ordered that the entry be given up
+     * @param missing the raft ids of the members that the operator has declared missing
      */
     record EntryFate(long index, Fate fate, boolean ordered, List<Long> missing) implements Frame {}
 
-    /** What a node has done with an entry that some can't apply. The first two also ask the receiver for its own. */
+    /**
+     * What a node has done with an entry that some nodes can't apply. {@link #STUCK} and {@link #GIVEN_UP} also ask the
+     * receiver to report what it has done.
+     */
     enum Fate {
-        /** The sender stands before it. */
+        /** The sender has stopped just before the entry. */
         @JsonProperty("s")
         STUCK,
-        /** The same, and it has promised never to apply it. */
+        /** The sender has stopped just before the entry, and has promised never to apply it. */
         @JsonProperty("g")
         GIVEN_UP,
-        /** The sender has applied it. */
+        /** The sender has applied the entry. */
         @JsonProperty("a")
         APPLIED,
-        /** The sender has applied it as a write that failed, as all had given it up. */
+        /** The sender has applied the entry as a failed write, as all members had given it up. */
         @JsonProperty("f")
         FAILED
     }
 
-    /** How far a node has come. */
+    /** How far a node has come in starting or joining a cluster. */
     enum Standing {
-        /** No data, and no cluster heard of. */
+        /** The node has no data, and has not heard of a cluster. */
         @JsonProperty("b")
         BLANK,
-        /** It has begun a new cluster, without a vote or an entry yet. */
+        /** The node has started a new cluster, but has no vote or entry yet. */
         @JsonProperty("f")
         FRESH,
-        /** It is or was a member of a working cluster, or has asked to become one. */
+        /** The node is or was a member of a working cluster, or has asked to become one. */
         @JsonProperty("o")
         FORMED
     }
 
     /** What the leader of a term did with a proposal; repeated unchanged however often the proposal arrives. */
     enum ProposalReply {
-        /** It is in the leader's log. Whether it commits is known when it is applied. */
+        /** The proposal is in the leader's log. Whether it commits is known only when it is applied. */
         APPENDED,
         /** Refused for this term: the leader's queues are full. It was not and will not be done. */
         BUSY,
@@ -174,7 +178,7 @@ public sealed interface Frame {
         HELD,
         /** Refused for this term: the leader's disk is full. It was not and will not be done. */
         DISK_FULL,
-        /** The leader can't read it; only older releases say so. It was not and will not be done. */
+        /** The leader can't read the proposal; only older releases send this. It was not and will not be done. */
         UNREADABLE
     }
 }

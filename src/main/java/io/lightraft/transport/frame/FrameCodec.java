@@ -26,8 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.NamedType;
 
 /**
- * Writes frames as lines of JSON in plain ASCII, and reads them. The version of the format stands once, in a stream's head
- * ({@code StreamHead.PROTOCOL_VERSION}). Unknown fields are ignored. Thread-safe.
+ * Writes frames as lines of JSON in plain ASCII, and reads them. The format's version is sent once, in a stream's
+ * headers ({@code StreamHead.PROTOCOL_VERSION}). Unknown fields are ignored. Thread-safe.
  */
 public final class FrameCodec {
 
@@ -40,7 +40,11 @@ public final class FrameCodec {
     private final ObjectReader reader;
     private final ObjectReader largeReader;
 
-    /** @param maxLineBytes no string in a line is longer than this; the reader of the stream limits the line itself */
+    /**
+     * Creates a codec.
+     *
+     * @param maxLineBytes the longest string allowed in a line; the stream's reader limits the line itself
+     */
     public FrameCodec(int maxLineBytes) {
         JsonFactory json = JsonFactory.builder()
                 .recyclerPool(JsonRecyclerPools.threadLocalPool())
@@ -106,7 +110,7 @@ public final class FrameCodec {
             }
             throw new ProtocolException("a line that is no frame");
         } catch (JacksonException e) {
-            // It may quote what the peer sent, and goes to the log.
+            // The message may quote what the peer sent, and it goes to the log.
             String reason = e.getOriginalMessage().replaceAll("\\p{Cntrl}", "?");
             throw new ProtocolException("a line that is no frame: %.200s".formatted(reason), e);
         }

@@ -18,13 +18,16 @@ public interface FrameHandler {
     /** A new stream to this peer is open (called for each lane); what the peer did not answer may be sent again. */
     void connected(long peer);
 
-    /** A stream of this peer's ended and its port refuses connections: its process is gone. Called once per death. */
+    /**
+     * The peer's process is gone: one of its streams ended, and its port refuses connections. Called once per death.
+     */
     void presumedDead(long peer);
 
     /**
      * A peer opened a stream to this node (called for each lane).
      *
-     * @param newestRules the newest version of the rules that it knows; 0 for a release that doesn't say it, and knows 1
+     * @param newestRules the newest version of the rules that the peer knows; 0 for a release that doesn't send it, and
+     *     knows only version 1
      */
     default void opened(long peer, int newestRules) {}
 
@@ -33,15 +36,15 @@ public interface FrameHandler {
         return 1;
     }
 
-    /** A fingerprint of how this node's machine computes sin(), exp() and their like, for its peers; empty for none. */
+    /** A fingerprint of how this node's machine computes sin(), exp() and so on, for its peers; empty for none. */
     default String mathematics() {
         return "";
     }
 
     /**
-     * A peer opened a stream to this node, as in {@link #opened}.
+     * Receives a peer's {@link #mathematics() fingerprint} when it opens a stream; called after {@link #opened}.
      *
-     * @param fingerprint of its mathematics; empty for a release that doesn't say it
+     * @param fingerprint empty for a release that doesn't send one
      */
     default void mathematics(long peer, String fingerprint) {}
 
@@ -50,13 +53,13 @@ public interface FrameHandler {
         return 0;
     }
 
-    /** A node that has data, and that is not known here, wanted to open a stream, and was refused. */
+    /** An unknown node that has data tried to connect, and was refused. */
     default void unknownNode(long node) {}
 
     /**
-     * A peer refuses this node, which is no member as far as the peer knows. Called at each attempt.
+     * A peer has refused this node because, as far as the peer knows, it is not a member. Called at each attempt.
      *
-     * @param index what the peer had applied at least when it said so
+     * @param index the peer had applied at least this index when it refused
      */
     default void notAMember(long peer, long index) {}
 }

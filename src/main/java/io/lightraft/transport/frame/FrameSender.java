@@ -4,6 +4,6 @@ package io.lightraft.transport.frame;
 @FunctionalInterface
 public interface FrameSender {
 
-    /** @param to a raft id */
+    /** Sends a frame to the node with this raft id. */
     void send(long to, Frame frame);
 }

@@ -2,7 +2,7 @@ package io.lightraft.transport.frame;
 
 import java.io.IOException;
 
-/** A peer sent a line that is no frame. Only its stream is closed. */
+/** A peer sent a line that is not a valid frame. Only the stream with that line is closed. */
 public final class ProtocolException extends IOException {
 
     public ProtocolException(String message) {

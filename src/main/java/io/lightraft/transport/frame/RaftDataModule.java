@@ -24,7 +24,7 @@ import tools.jackson.databind.module.SimpleModule;
  */
 final class RaftDataModule extends SimpleModule {
 
-    /** The attribute of a reader that decodes large data without copies of their text, though more slowly. */
+    /** A reader attribute that saves memory: large data is decoded without copying its text, though more slowly. */
     static final String SPARE_MEMORY = "spareMemory";
 
     RaftDataModule() {

@@ -36,7 +36,7 @@ public final class WireNames {
             entry(Frame.Clock.class, "clock"),
             entry(Frame.EntryFate.class, "fate"));
 
-    /** The keys, by the names of the records' components. */
+    /** The short JSON keys, by the names of the records' components. */
     static final Map<String, String> FIELDS = Map.ofEntries(
             entry("from", "f"),
             entry("to", "d"),

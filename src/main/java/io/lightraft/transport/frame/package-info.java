@@ -1,7 +1,7 @@
 /**
- * What nodes tell each other, as lines of JSON. {@link io.lightraft.transport.frame.Frame} lists what there is, {@link
- * io.lightraft.transport.frame.WireNames} what it is called in a line, and {@link io.lightraft.transport.frame.FrameCodec}
- * translates.
+ * What nodes send each other, as lines of JSON. {@link io.lightraft.transport.frame.Frame} lists the kinds of frames,
+ * {@link io.lightraft.transport.frame.WireNames} has their names in a line, and {@link
+ * io.lightraft.transport.frame.FrameCodec} encodes and decodes them.
  */
 @NullMarked
 package io.lightraft.transport.frame;

@@ -6,14 +6,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the history that this node's data belong to. Logs of different lineages may have different entries at the same
- * index, so their nodes refuse each other. The first half is made of the cluster's first voters, the second of its first
- * command. A cluster that lost its majority, and goes on with one node's data, gets a new lineage. A node without data gets
- * it with its first snapshot. Thread-safe.
+ * Identifies the history that this node's data belongs to. Logs of different lineages may have different entries at the
+ * same index, so their nodes refuse each other. The first half of a lineage is derived from the cluster's first voters,
+ * the second half from its first command. A cluster that lost its majority, and goes on with one node's data, gets a
+ * new lineage. A node without data gets its lineage with its first snapshot. Thread-safe.
  */
 public final class Lineage {
 
-    /** The lineage of a cluster that an older release began; also of a sender that says nothing about it. */
+    /** The lineage of a cluster that an older release started. Also assumed for a sender that names no lineage. */
     public static final String ORIGINAL = "original";
 
     /** The lineage of a node without data. */
@@ -27,7 +27,11 @@ public final class Lineage {
 
     private final Supplier<String> own;
 
-    /** @param own asked at any time, on any thread: it changes when a snapshot is installed */
+    /**
+     * Creates the lineage of this node.
+     *
+     * @param own supplies the current lineage, which changes when a snapshot is installed; called on any thread
+     */
     public Lineage(Supplier<String> own) {
         this.own = own;
     }
@@ -40,7 +44,7 @@ public final class Lineage {
         return own.get();
     }
 
-    /** @param header of a request, null when it has none */
+    /** Returns the lineage in a request's header, or {@link #ORIGINAL} if the header is null. */
     public static String of(@Nullable String header) throws PeerRefusedException {
         if (header != null && !KNOWN.matcher(header).matches()) {
             throw PeerHeaders.malformed(HEADER);
@@ -57,12 +61,16 @@ public final class Lineage {
                 || isBeginningOf(theirs, ours);
     }
 
-    /** Whether the first command is still missing where one half is known. */
+    /** Whether {@code half} has no first command yet, and the same first half as {@code whole}. */
     private static boolean isBeginningOf(String half, String whole) {
         return half.endsWith(NO_COMMAND) && whole.startsWith(half.substring(0, half.length() - NO_COMMAND.length()));
     }
 
-    /** @param from the sender's raft id */
+    /**
+     * Refuses a sender whose lineage doesn't fit this node's.
+     *
+     * @param from the sender's raft id
+     */
     public void check(String theirs, long from) throws PeerRefusedException {
         if (!fits(theirs)) {
             throw new PeerRefusedException(

@@ -8,28 +8,28 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers calls of nodes that have the same name and another cluster's data, to warn operators: the nodes refuse each
- * other, but clients may write to both clusters. Thread-safe.
+ * Remembers calls from nodes that use this cluster's name but have another cluster's data, to warn operators. The nodes
+ * refuse each other, but clients may write to both clusters. Thread-safe.
  */
 public final class OtherClusters {
 
-    /** How long a call is remembered. A node that runs calls again long before. */
+    /** How long a call is remembered. A running node calls again much sooner. */
     private static final long MEMORY_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final LongSupplier nanoTime;
     private final Map<Long, Long> lastCalls = new ConcurrentSkipListMap<>();
 
-    /** @param nanoTime as {@link System#nanoTime} */
+    /** Creates an instance that reads the time from a clock like {@link System#nanoTime}. */
     public OtherClusters(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    /** @param node the raft id of one that asked, with data of another cluster */
+    /** Notes that the node with this raft id has called, and has the data of another cluster. */
     public void called(long node) {
         lastCalls.put(node, nanoTime.getAsLong());
     }
 
-    /** The node has asked with data of this cluster, or none. */
+    /** Notes that the node with this raft id has called, and has this cluster's data or no data. */
     public void joined(long node) {
         lastCalls.remove(node);
     }

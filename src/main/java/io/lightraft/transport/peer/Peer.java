@@ -10,7 +10,7 @@ import okhttp3.HttpUrl;
  */
 public record Peer(long id, String host, int port) {
 
-    /** @param address {@code host:port}, an IPv6 host in brackets */
+    /** Creates a peer from its raft id and its {@code host:port}. An IPv6 host is in brackets. */
     public static Peer of(long id, String address) {
         int colon = address.lastIndexOf(':');
         String host = address.substring(0, colon);

@@ -16,8 +16,10 @@ public final class PeerHeaders {
     private PeerHeaders() {}
 
     /**
-     * @param header gives a header's value by its name
-     * @throws PeerRefusedException when it is missing
+     * Returns the value of a required header.
+     *
+     * @param header looks up a header's value by its name
+     * @throws PeerRefusedException if the header is missing
      */
     public static String required(Function<String, @Nullable String> header, String name) throws PeerRefusedException {
         String value = header.apply(name);
@@ -31,12 +33,12 @@ public final class PeerHeaders {
         return new PeerRefusedException(400, "this is no request of a Lightraft node: bad header, " + what);
     }
 
-    /** A header can't carry every character that a name may hold. */
+    /** URL-encodes a text, as a header can't carry every character that a name may have. */
     public static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** Decodes a header's value, and drops control characters, as it goes to the log. */
+    /** Decodes a header's value. Control characters are replaced, as the value goes to the log. */
     public static String decode(String value) {
         return URLDecoder.decode(value, StandardCharsets.UTF_8).replaceAll("\\p{Cntrl}", "?");
     }

@@ -3,13 +3,13 @@ package io.lightraft.transport.peer;
 import io.lightraft.advice.HowTo;
 import io.lightraft.raft.api.RaftIds;
 
-/** This node refuses a request of another one, with an HTTP status and a reason. */
+/** This node refuses a request from another node, with an HTTP status and a reason. */
 public final class PeerRefusedException extends Exception {
 
-    /** The answer to a node that is no member, as far as is known here. */
+    /** The status for a sender that is not a member, as far as this node knows. */
     public static final int NOT_A_MEMBER = 410;
 
-    /** The answer to a file that is damaged. */
+    /** The status for a snapshot file that is damaged. */
     public static final int UNUSABLE = 422;
 
     private final int status;
@@ -17,8 +17,10 @@ public final class PeerRefusedException extends Exception {
     private final long appliedIndex;
 
     /**
-     * @param status of the HTTP answer
-     * @param reason for the log of the node that is refused: what is wrong, and what to look at
+     * Creates a refusal.
+     *
+     * @param status the HTTP status of the answer
+     * @param reason what is wrong and what to check, for the log of the refused node
      */
     public PeerRefusedException(int status, String reason) {
         this(status, reason, status == 503, 0);
@@ -31,7 +33,11 @@ public final class PeerRefusedException extends Exception {
         this.appliedIndex = appliedIndex;
     }
 
-    /** @param appliedIndex up to where this node knows the members */
+    /**
+     * Refuses a node that is not a member.
+     *
+     * @param appliedIndex the log index up to which this node knows the membership
+     */
     public static PeerRefusedException notAMember(long id, long appliedIndex) {
         return new PeerRefusedException(
                 NOT_A_MEMBER,
@@ -47,7 +53,7 @@ public final class PeerRefusedException extends Exception {
         return new PeerRefusedException(409, "there has been a newer stream of this lane", true, 0);
     }
 
-    /** The index that this node had applied when it {@linkplain #notAMember did not know} the other; else 0. */
+    /** This node's applied index if the refusal is {@link #notAMember}; otherwise 0. */
     public long appliedIndex() {
         return appliedIndex;
     }

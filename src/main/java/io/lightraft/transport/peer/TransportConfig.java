@@ -7,14 +7,14 @@ import java.util.UUID;
  * The settings of a node's transport.
  *
  * @param selfId this node's raft id (its index + 1)
- * @param softwareVersion sent to peers, for their logs
- * @param incarnation names this run of the process
- * @param electionTimeoutMillis how long a peer may be silent, a write blocked or a connection under way
+ * @param softwareVersion this node's release; sent to peers, for their logs
+ * @param incarnation identifies this run of the process
+ * @param electionTimeoutMillis how long a peer may be silent, a write may block, or connecting may take
  * @param keepAliveMillis how often an idle stream gets an empty line; at most half the election timeout
- * @param maxQueuedFrames per peer and lane
- * @param maxQueuedBytes per peer and lane; a single frame may be larger
- * @param maxLineBytes in both directions
- * @param lineage of this node's data
+ * @param maxQueuedFrames the most frames queued per peer and lane
+ * @param maxQueuedBytes the most bytes queued per peer and lane; a single frame may be larger
+ * @param maxLineBytes the longest line that is sent or received
+ * @param lineage the lineage of this node's data
  */
 public record TransportConfig(
         String clusterName,
@@ -42,7 +42,7 @@ public record TransportConfig(
         return RaftIds.node(selfId);
     }
 
-    /** The usual limits, and a keep-alive every third of the election timeout. */
+    /** Returns the default limits, with a keep-alive every third of the election timeout, or every 500 ms if sooner. */
     public static TransportConfig of(
             String clusterName, long selfId, String softwareVersion, UUID incarnation, int electionTimeoutMillis) {
         return new TransportConfig(
@@ -53,7 +53,7 @@ public record TransportConfig(
                 electionTimeoutMillis,
                 Math.max(1, Math.min(500, electionTimeoutMillis / 3)),
                 4096,
-                // More than what Raft has under way to one peer; what clients have under way is bounded before.
+                // More than Raft has in flight to one peer. What clients have in flight is limited earlier.
                 32 << 20,
                 64 << 20,
                 Lineage.original());

@@ -38,10 +38,13 @@ public final class HttpSnapshotSender implements SnapshotSender {
     private static final long BYTES_PER_SECOND = 128L << 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** A receiver that restarts loses what it had; one that also gets another leader's snapshot loses it repeatedly. */
+    /**
+     * How often the receiver may make no progress before the transfer fails. It loses what it had when it restarts, and
+     * repeatedly if it also gets another leader's snapshot.
+     */
     private static final int MAX_SETBACKS = 3;
 
-    /** The receiver reads the whole file once more before its last answer. */
+    /** The timeout for the last part. The receiver reads the whole file once more before it answers. */
     private static final Duration LAST_TIMEOUT = Duration.ofMinutes(5);
 
     private static final MediaType BINARY = MediaType.get("application/octet-stream");
@@ -52,7 +55,11 @@ public final class HttpSnapshotSender implements SnapshotSender {
     private final OkHttpClient patientClient;
     private final LongFunction<@Nullable Peer> peers;
 
-    /** @param peers where a node is, null when it is unknown */
+    /**
+     * Creates a sender.
+     *
+     * @param peers looks up a peer by its raft id; gives null for an unknown id
+     */
     public HttpSnapshotSender(
             TransportConfig config, FrameCodec codec, OkHttpClient client, LongFunction<@Nullable Peer> peers) {
         this.config = config;

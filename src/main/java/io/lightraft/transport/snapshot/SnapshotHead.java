@@ -40,7 +40,7 @@ public record SnapshotHead(
     /** The header of the answer: how many bytes of the file the receiver has. */
     public static final String HAVE = "Lightraft-Snapshot-Have";
 
-    /** Raised with every change that an older node would misread. */
+    /** The version of the snapshot format. Raise it with every change that an older node would misread. */
     static final int FORMAT_VERSION = 1;
 
     private static final String VERSION = "Lightraft-Snapshot-Format";
@@ -64,7 +64,11 @@ public record SnapshotHead(
         return headers;
     }
 
-    /** @throws PeerRefusedException when something is missing, malformed or of another version */
+    /**
+     * Parses the headers of a request.
+     *
+     * @throws PeerRefusedException if a header is missing or malformed, or the format has another version
+     */
     public static SnapshotHead of(FrameCodec codec, Function<String, @Nullable String> header)
             throws PeerRefusedException {
         String version = required(header, VERSION);
@@ -96,7 +100,7 @@ public record SnapshotHead(
         }
     }
 
-    /** The CRC32C of all that comes. */
+    /** Reads a stream to its end, and returns its CRC32C. */
     public static int crcOf(InputStream in) throws IOException {
         CheckedInputStream checked = new CheckedInputStream(in, new CRC32C());
         checked.transferTo(OutputStream.nullOutputStream());

@@ -11,9 +11,10 @@ public interface SnapshotReceiver {
     Path staging(Message.InstallSnapshot message) throws IOException;
 
     /**
-     * The staged file is whole by its checksum: checks it, brings it to the disk and hands the message to the core.
+     * Called when the staged file is complete and its checksum is right. Verifies the file, syncs it to disk, and hands
+     * the message to the Raft core.
      *
-     * @throws IOException when its content is not what the message says; the staged file is gone then
+     * @throws IOException if the file's content doesn't match the message; the staged file is deleted then
      */
     void received(Message.InstallSnapshot message, Path staged) throws IOException;
 }

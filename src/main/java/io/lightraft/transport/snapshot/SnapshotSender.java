@@ -8,16 +8,16 @@ import java.nio.file.Path;
 public interface SnapshotSender {
 
     /**
-     * Sends the file, and returns when the receiver has all of it, verified and on its disk. What an attempt before has
-     * brought there is not sent again. Blocks; by several threads for several receivers.
+     * Sends the file, and blocks until the receiver has all of it, verified and on its disk. Parts that an earlier
+     * attempt delivered are not sent again. Several threads may call this at once, for different receivers.
      *
-     * @param message handed to the receiver's core behind the file
-     * @throws UnusableException when the receiver had all of it, and found it damaged
-     * @throws IOException when it did not get there: the receiver can't be reached, refuses it, or this was interrupted
+     * @param message handed to the receiver's Raft core after the file
+     * @throws UnusableException if the receiver got the whole file, and found it damaged
+     * @throws IOException if the receiver can't be reached or refuses the file, or this thread was interrupted
      */
     void send(long to, Message.InstallSnapshot message, Path file) throws IOException;
 
-    /** The file that was sent is of no use, so that sending it again would be in vain. */
+    /** The receiver can't use the file, so there is no point in sending it again. */
     final class UnusableException extends IOException {
 
         public UnusableException(String reason) {

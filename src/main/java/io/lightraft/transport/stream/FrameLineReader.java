@@ -15,7 +15,11 @@ public final class FrameLineReader {
     private final BufferedSource in;
     private final int maxLineBytes;
 
-    /** @param onRead called whenever anything arrived, be it only a part of a line */
+    /**
+     * Creates a reader.
+     *
+     * @param onRead called whenever bytes arrive, even if they are only part of a line
+     */
     public FrameLineReader(InputStream in, int maxLineBytes, Runnable onRead) {
         this.maxLineBytes = maxLineBytes;
         this.in = Okio.buffer(new ForwardingSource(Okio.source(in)) {

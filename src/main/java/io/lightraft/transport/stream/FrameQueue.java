@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The frames that wait for one stream's sender. Many threads add, the sender removes. Bounded by count and by bytes. */
 final class FrameQueue {
 
-    /** How long a frame that can wait is held back. Mostly the next entries come sooner. */
+    /** How long a frame that can wait is held back. Usually the next entries come sooner. */
     private static final int GATHER_MILLIS = 2;
 
     private final int maxFrames;
@@ -22,7 +22,7 @@ final class FrameQueue {
     private boolean overflowing;
     /** Whether a frame is queued that can't wait for others. */
     private boolean urgent;
-    /** Whether the sender sleeps on while only frames are queued that can wait. */
+    /** Whether the sender keeps sleeping as long as no urgent frame is queued. */
     private boolean patient;
 
     private boolean woken;
@@ -33,10 +33,11 @@ final class FrameQueue {
     }
 
     /**
-     * Drops the frame when the queue is full.
+     * Adds a frame, or drops it if the queue is full.
      *
-     * @param canWait a moment, to go together with the next frame: that spares waking the sender, and the peer
-     * @return false for the first one dropped since the queue was last empty
+     * @param canWait whether the frame may wait a moment to go with the next one, which saves waking the sender and the
+     *     peer
+     * @return false only for the first frame that is dropped since the queue was last empty
      */
     synchronized boolean offer(Frame frame, boolean canWait) {
         long size = approximateBytes(frame);
@@ -83,7 +84,7 @@ final class FrameQueue {
         waitFor(() -> false, waitMillis);
     }
 
-    /** @return whether {@link #wake} was called */
+    /** Waits for the condition, the timeout or {@link #wake}. Returns whether {@link #wake} was called. */
     private boolean waitFor(BooleanSupplier condition, long waitMillis) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
         long left = waitMillis;
@@ -96,7 +97,7 @@ final class FrameQueue {
         return wasWoken;
     }
 
-    /** Ends the sender's wait, now or the next one. */
+    /** Ends the sender's current wait, or its next one if it isn't waiting. */
     synchronized void wake() {
         woken = true;
         notifyAll();
@@ -109,7 +110,7 @@ final class FrameQueue {
         urgent = false;
     }
 
-    /** Close to what the line will take; cheap, as it is counted on the raft loop. */
+    /** Estimates the length of a frame's line. It has to be cheap, as it runs on the raft loop. */
     static long approximateBytes(Frame frame) {
         long payload = 0;
         int items = 0;

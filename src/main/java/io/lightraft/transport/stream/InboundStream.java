@@ -60,7 +60,7 @@ public final class InboundStream {
         handler.received(head.from(), frame);
     }
 
-    /** After the return no frame of this stream reaches the handler, though lines of it may still be read. */
+    /** Marks the stream as replaced. From then on none of its frames reaches the handler, though lines may be read. */
     synchronized void supersede() {
         superseded = true;
     }

@@ -11,9 +11,10 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The streams that peers send to this node: at most one for each peer and lane, and all of one process of that peer. Of two
- * streams the one with the higher epoch counts, not the one that arrived last, as a process that was paused may still read
- * old ones. A second process with the same index is refused as long as the first one is heard from. Thread-safe.
+ * The streams that peers send to this node: at most one for each peer and lane, and all from the same process of that
+ * peer. Of two streams the one with the higher epoch wins, not the one that arrived last, as a process that was paused
+ * may still read old streams. A second process with the same index is refused while the first is heard from.
+ * Thread-safe.
  */
 public final class InboundStreams {
 
@@ -31,22 +32,26 @@ public final class InboundStreams {
         }
     }
 
-    /** @param timeoutMillis after so long of silence a process counts as gone */
+    /**
+     * Creates an empty set of streams.
+     *
+     * @param timeoutMillis a process counts as gone after it has been silent this long
+     */
     public InboundStreams(long timeoutMillis) {
         timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     }
 
     /**
-     * Takes a stream and ends those that it replaces.
+     * Accepts a stream, and ends the streams that it replaces.
      *
-     * @throws PeerRefusedException when a newer one is there, or one of another process
+     * @throws PeerRefusedException if there has been a newer stream, or another process runs as the same node
      */
     public void open(InboundStream stream) throws PeerRefusedException {
-        // Outside the lock, as it waits for a delivery that is under way, which must not hold up other peers' streams.
+        // Outside the lock: supersede waits for a delivery in progress, which must not hold up other peers' streams.
         register(stream).forEach(InboundStream::supersede);
     }
 
-    /** Returns the streams that this one replaces. */
+    /** Registers a stream, and returns the streams that it replaces. */
     private synchronized List<InboundStream> register(InboundStream stream) throws PeerRefusedException {
         StreamHead head = stream.head();
         List<InboundStream> replaced = new ArrayList<>();
@@ -75,7 +80,7 @@ public final class InboundStreams {
         }
     }
 
-    /** Ends the streams of a peer that is no longer one, or has moved; in the latter case it will open others. */
+    /** Ends the streams of a peer that was removed or has moved. A peer that has moved will open new ones. */
     public void drop(long id) {
         Sender sender;
         synchronized (this) {

@@ -25,13 +25,16 @@ import org.slf4j.LoggerFactory;
 public final class PeerLink {
 
     private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
-    /** A dying process closes its sockets one after another, so its port may still answer when its stream ends. */
+    /**
+     * The pauses before the probes of a peer's port. A dying process closes its sockets one after another, so its port
+     * may still answer when its stream ends.
+     */
     private static final int[] PROBE_PAUSES_MILLIS = {0, 5, 10, 20, 40, 80};
 
     private static final int PROBE_TIMEOUT_MILLIS = 100;
     /**
-     * How long after a client's request at the peer a commit is sent without delay: the client will ask again, or read what
-     * it wrote.
+     * For this long after a request from one of the peer's clients, commits are sent without delay: the client is
+     * likely to ask again, or to read what it wrote.
      */
     private static final long ASKING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -74,14 +77,14 @@ public final class PeerLink {
         sender(Lane.of(frame)).send(frame, canWait(frame));
     }
 
-    /** The news of a commit can, unless clients of the peer wait for it. */
+    /** Whether a frame may be held back. Only a commit notice may, and only if the peer's clients aren't waiting. */
     private boolean canWait(Frame frame) {
         return frame instanceof Frame.Raft raft
                 && raft.message() instanceof Message.Committed
                 && System.nanoTime() - askedAt > ASKING_NANOS;
     }
 
-    /** The peer has asked for something on behalf of a client. */
+    /** Notes that the peer has asked for something on behalf of a client. */
     public void asked() {
         askedAt = System.nanoTime();
     }
@@ -109,7 +112,7 @@ public final class PeerLink {
         senders.values().forEach(StreamSender::cancelIfBlocked);
     }
 
-    /** Something arrived from the peer. */
+    /** Notes that something has arrived from the peer on this lane. */
     void heard(Lane lane) {
         clock(lane).set(System.nanoTime());
     }
@@ -122,20 +125,20 @@ public final class PeerLink {
         return Objects.requireNonNull(heardAt.get(lane));
     }
 
-    /** The peer took a stream of ours. */
+    /** Notes that the peer is alive, as a stream to or from it was accepted. */
     synchronized void accepted() {
         ended = false;
         deathReported = false;
     }
 
-    /** A stream of the peer's was accepted: it is up, so connect to it now. */
+    /** Called when a stream from the peer was accepted. The peer is up, so this node connects to it now. */
     public void inboundOpened(Lane lane) {
         heard(lane);
         accepted();
         sender(lane).peerOpened();
     }
 
-    /** A stream of the peer's broke. Checks at once whether its port is still open; takes some 0.2 s at most. */
+    /** Called when a stream from the peer broke. Probes whether its port is still open, usually within 0.2 s. */
     public void inboundEnded() {
         synchronized (this) {
             ended = true;

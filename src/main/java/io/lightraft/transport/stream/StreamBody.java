@@ -33,7 +33,7 @@ final class StreamBody extends RequestBody {
     private final Lane lane;
     private final Runnable onAccepted;
     private long silenceMillis;
-    /** 0 while the sender is not at its socket. */
+    /** When the current write to the socket began; 0 if there is none. */
     private volatile long writingSinceNanos;
 
     StreamBody(
@@ -64,7 +64,7 @@ final class StreamBody extends RequestBody {
         return true;
     }
 
-    /** Ends with an exception only: when the call is cancelled, the connection breaks or the peer is silent. */
+    /** Writes lines until it throws: when the call is cancelled, the connection breaks or the peer is silent. */
     @Override
     public void writeTo(BufferedSink sink) throws IOException {
         onAccepted.run();
@@ -104,7 +104,7 @@ final class StreamBody extends RequestBody {
         }
     }
 
-    /** Whether the peer has not taken for an election timeout what is being written. Any thread. */
+    /** Whether the current write has been blocked for more than an election timeout. May be called from any thread. */
     boolean isBlocked() {
         long since = writingSinceNanos;
         return since != 0 && (System.nanoTime() - since) / 1_000_000 > config.electionTimeoutMillis();
@@ -134,9 +134,9 @@ final class StreamBody extends RequestBody {
     }
 
     /**
-     * A connection whose other end has vanished takes writes for minutes; that the peer's own stream is silent tells
-     * earlier. The time allowed doubles while nothing is heard at all, as new streams don't help a peer that can't reach
-     * this node.
+     * Ends the stream if the peer has been silent for too long. A connection whose other end has vanished accepts
+     * writes for minutes; silence on the peer's own stream shows it sooner. The time allowed doubles while nothing is
+     * heard at all, as new streams don't help a peer that can't reach this node.
      */
     private void checkHeard(long acceptedAt) throws IOException {
         link.cancelBlocked();

@@ -6,9 +6,9 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 
 /**
- * Why a stream ended or did not begin.
+ * Why a stream ended, or could not be opened.
  *
- * @param status of the peer's answer; 0 without one
+ * @param status the HTTP status of the peer's answer; 0 if there was no answer
  * @param refused whether the peer said no, and will say so again until its or our configuration changes
  * @param portClosed whether the peer's port refused the connection
  */
@@ -23,7 +23,7 @@ public record StreamFailure(String reason, int status, boolean refused, boolean 
             return new StreamFailure("connection refused", 0, false, true);
         }
         if (e instanceof UnknownHostException) {
-            // Its message is the bare name when the JVM remembers that it was not known.
+            // The message is only the host name if the JVM has cached the failed lookup.
             return of("its name is not known: " + String.valueOf(e.getMessage()).replaceFirst(":.*", ""));
         }
         // OkHttp's message for every timeout is "timeout".
@@ -42,8 +42,8 @@ public record StreamFailure(String reason, int status, boolean refused, boolean 
     }
 
     /**
-     * By the exception's class: its words are in the language of the machine. The system's own timeout has the same
-     * class, but the one of the client, which is far shorter, comes first.
+     * Whether the failure is a refused connection. It goes by the exception's class, as the message is localized. The
+     * system's connect timeout has the same class, but the client's far shorter timeout comes first.
      */
     public static boolean isConnectionRefused(Throwable e) {
         return e instanceof ConnectException || (e.getCause() != null && isConnectionRefused(e.getCause()));

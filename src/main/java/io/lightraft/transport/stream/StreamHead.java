@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param from the sender's raft id
  * @param to the raft id of the node that the sender believes it talks to
- * @param epoch of two streams with the same incarnation the one with the higher epoch is the newer; it starts with the
- *     wall clock (microseconds), so that normally this holds across restarts too
- * @param incarnation names one run of the sending process
+ * @param epoch orders the streams of one incarnation: the higher epoch is the newer. It starts at the wall clock in
+ *     microseconds, so the order normally holds across restarts, too
+ * @param incarnation identifies one run of the sending process
  * @param newestRules see {@link FrameHandler#opened}
  * @param mathematics see {@link FrameHandler#mathematics(long, String)}
  */
@@ -43,7 +43,7 @@ public record StreamHead(
     /** The version of the line format. Raised with every change that an older node would misread. */
     public static final int PROTOCOL_VERSION = 1;
 
-    /** The header of the answer to a node that is no member: how far the answering node has applied the log. */
+    /** The header in the answer to a node that is not a member. It has the answering node's applied index. */
     public static final String APPLIED = "Lightraft-Applied";
 
     public static final String VERSION = "Lightraft-Protocol";
@@ -73,8 +73,10 @@ public record StreamHead(
     }
 
     /**
-     * @param header gives a header's value by its name
-     * @throws PeerRefusedException when the head lacks something, is malformed or of another version
+     * Parses the headers of a stream.
+     *
+     * @param header looks up a header's value by its name
+     * @throws PeerRefusedException if a header is missing or malformed, or the protocol has another version
      */
     public static StreamHead of(Function<String, @Nullable String> header) throws PeerRefusedException {
         checkVersion(header);

@@ -57,7 +57,7 @@ final class StreamSender {
 
     // The rest belongs to the sender's thread.
     private int failures;
-    /** Reasons that were logged since the last stream; they may take turns. */
+    /** The failure reasons that were logged since the last open stream. It is a set, as reasons may alternate. */
     private final Set<String> reported = new HashSet<>();
 
     StreamSender(
@@ -85,7 +85,9 @@ final class StreamSender {
         thread.start();
     }
 
-    /** @param canWait a moment, to go together with the next frame */
+    /**
+     * @param canWait whether the frame may wait a moment, to go together with the next one
+     */
     void send(Frame frame, boolean canWait) {
         // Without a stream the loss is reported before the first line of the next one.
         if (!queue.offer(frame, canWait) && up) {
@@ -95,9 +97,9 @@ final class StreamSender {
     }
 
     /**
-     * The peer has opened a stream. It may have done so because it hears nothing on this one, whose other end may be gone
-     * without a word, or at an address that the peer had before. One that has just been opened was meant for the peer as it is
-     * now.
+     * Called when the peer has opened a stream to this node. The peer may have done so because it hears nothing from
+     * us: our stream's other end may have vanished, or be at the peer's old address. So our stream is reopened, unless
+     * it has just been opened and so already reaches the peer as it is now.
      */
     void peerOpened() {
         if (up && (System.nanoTime() - upSinceNanos) / 1_000_000 > config.electionTimeoutMillis()) {
@@ -117,7 +119,7 @@ final class StreamSender {
         queue.wake();
     }
 
-    /** OkHttp's own timeout would wake a thread for every line that is written. */
+    /** Cancels the stream if a write is blocked. OkHttp's own write timeout would wake a thread for every line. */
     void cancelIfBlocked() {
         if (body.isBlocked()) {
             cancelStream();
@@ -159,7 +161,10 @@ final class StreamSender {
         }
     }
 
-    /** Where memory is short this may fail as well, and without this thread the peer would get nothing any more. */
+    /**
+     * Logs a failure. Logging may run out of memory as well, and that must not end this thread: the peer would never
+     * get anything again.
+     */
     private static void logUnexpected(Throwable failure) {
         try {
             log.error("Sending failed unexpectedly; trying on", failure);
@@ -207,7 +212,7 @@ final class StreamSender {
             String cancelled = cancelReason;
             return cancelled == null ? StreamFailure.of(e) : StreamFailure.of(cancelled);
         } catch (RuntimeException | OutOfMemoryError e) {
-            // Mostly a few huge entries at once; soon there is memory again.
+            // Usually caused by a few huge entries at once; the memory is soon free again.
             if (isNew(e.toString())) {
                 log.error("Sending to node {} ({}) failed", peer.index(), lane.label(), e);
             }
@@ -235,7 +240,7 @@ final class StreamSender {
         handler.connected(id);
     }
 
-    /** Lanes come and go together, so one of them is enough to read about. */
+    /** Logs an event, at INFO only for the control lane: the lanes go up and down together, so one line is enough. */
     private void logEvent(String event) {
         log.atLevel(lane == Lane.CONTROL ? Level.INFO : Level.DEBUG)
                 .log("stream to node {} ({}) {}", link.peer().index(), lane.label(), event);

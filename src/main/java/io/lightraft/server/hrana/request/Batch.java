@@ -8,7 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** A Hrana batch: statements that run one after the other, each if its condition holds then. */
 public record Batch(List<Step> steps) {
 
-    /** @throws IllegalArgumentException when a condition is about a step that comes later */
+    /**
+     * Checks the conditions of the steps.
+     *
+     * @throws IllegalArgumentException if a condition refers to anything but an earlier step
+     */
     public Batch {
         steps = List.copyOf(steps);
         for (int i = 0; i < steps.size(); i++) {
@@ -35,7 +39,11 @@ public record Batch(List<Step> steps) {
         }
     }
 
-    /** @param condition null for always */
+    /**
+     * A statement of a batch, with its condition.
+     *
+     * @param condition null if the step always runs
+     */
     public record Step(@Nullable Condition condition, Stmt stmt) {
 
         public Step {

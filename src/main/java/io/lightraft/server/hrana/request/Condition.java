@@ -20,7 +20,7 @@ public sealed interface Condition {
         boolean isAutocommit();
     }
 
-    /** Asks for every step that it is about. */
+    /** Whether the condition holds. It never short-circuits: it asks about every step that it refers to. */
     boolean holds(Progress progress);
 
     @JsonTypeName("ok")
@@ -31,7 +31,7 @@ public sealed interface Condition {
         }
     }
 
-    /** True if the step failed, or was left out. */
+    /** True if the step failed, or was skipped. */
     @JsonTypeName("error")
     record Error(int step) implements Condition {
         @Override

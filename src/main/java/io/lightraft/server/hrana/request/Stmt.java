@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sql null when {@code sqlId} names a stored text
  * @param args bound to {@code ?} and {@code ?N}, in order
- * @param wantRows null for yes
+ * @param wantRows whether the client wants the rows of the result; null means that it does
  */
 public record Stmt(
         @Nullable String sql,
@@ -34,8 +34,9 @@ public record Stmt(
     }
 
     /**
-     * @param text of the statement
-     * @throws IllegalArgumentException for values that can't be bound
+     * Combines an SQL text with these values, as a statement for the engine.
+     *
+     * @throws IllegalArgumentException if the values can't be bound
      */
     public Statement statement(String text) {
         List<@Nullable Object> positional = new ArrayList<>();

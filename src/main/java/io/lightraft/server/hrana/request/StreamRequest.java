@@ -26,7 +26,7 @@ public sealed interface StreamRequest {
         }
     }
 
-    /** Any number of statements in one text, up to the first that fails. */
+    /** Runs any number of statements in one text, and stops at the first that fails. */
     @JsonTypeName("sequence")
     record Sequence(@Nullable String sql, @Nullable Integer sqlId) implements StreamRequest {}
 

@@ -8,15 +8,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The body of a request to a Hrana stream.
  *
- * @param baton of the stream; null for a new one
- * @param requests of a pipeline
- * @param batch of a cursor
- * @param statements of a transaction in the simple form
+ * @param baton the stream's baton; null for a new stream
+ * @param requests the requests of a pipeline
+ * @param batch the batch of a cursor
+ * @param statements the statements of a transaction in libSQL's simple form
  */
 public record StreamRequests(
         @Nullable String baton, List<StreamRequest> requests, Batch batch, List<SimpleStatement> statements) {
 
-    /** @throws IllegalArgumentException when something comes behind a {@code close} */
+    /**
+     * Replaces missing parts with empty ones.
+     *
+     * @throws IllegalArgumentException if a request comes after a {@code close}
+     */
     public StreamRequests {
         requests = List.copyOf(requireNonNullElse(requests, List.of()));
         batch = requireNonNullElse(batch, new Batch(List.of()));
@@ -27,14 +31,15 @@ public record StreamRequests(
         }
     }
 
-    /** Whether the client takes the stream for closed behind it; see {@link #closesStatement}. */
+    /** Whether the client considers the stream closed after this request; see {@link #closesStatement}. */
     public boolean closes() {
         return requests.contains(new StreamRequest.Close());
     }
 
     /**
-     * Whether it ends only what a statement needed: clients in Rust close behind each one that was prepared outside a
-     * transaction, wherever it runs, and go on in the transaction that they ask about in the same breath.
+     * Whether the {@code close} is only meant to end one statement. Rust clients send it after each statement that was
+     * prepared outside a transaction, even if it runs in one. They ask in the same request whether a transaction is
+     * open, and then go on with it.
      */
     public boolean closesStatement() {
         return requests.size() == 3

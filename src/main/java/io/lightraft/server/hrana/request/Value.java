@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * A value of SQLite.
+ * An SQLite value in Hrana's form.
  *
  * @param type {@code null}, {@code integer}, {@code float}, {@code text} or {@code blob}
- * @param value an integer comes as a string, as JavaScript's numbers don't hold it
- * @param base64 of a blob, with or without its padding
+ * @param value the value; an integer comes as a string, as JavaScript's numbers can't hold 64 bits
+ * @param base64 the bytes of a blob, with or without padding
  */
 public record Value(
         @Nullable String type,
@@ -20,7 +20,7 @@ public record Value(
 
     private static final int MAX_SHOWN_CHARS = 40;
 
-    /** Takes a value as JSON has it; a blob is an object with its base64. */
+    /** Converts a plain JSON value. A blob is an object with a {@code base64} field. */
     static Value of(@Nullable Object plain) {
         if (plain instanceof Map<?, ?> blob) {
             return new Value("blob", null, blob.get("base64") instanceof String text ? text : null);
@@ -35,15 +35,15 @@ public record Value(
         return new Value(type, plain, null);
     }
 
-    /** Takes a value that a program has: a Long, Double, String, byte[] or null. */
+    /** Converts a Java value: a Long, Double, String, byte[] or null. */
     public static Value ofProgram(@Nullable Object plain) {
         return plain instanceof byte[] ? new Value("blob", plain, null) : of(plain);
     }
 
     /**
-     * Long, Double, String, byte[] or null.
+     * Returns the value for SQLite: a Long, Double, String, byte[] or null.
      *
-     * @throws IllegalArgumentException when the type and the value don't fit
+     * @throws IllegalArgumentException if the value doesn't fit the type
      */
     @Nullable
     Object ofSqlite() {

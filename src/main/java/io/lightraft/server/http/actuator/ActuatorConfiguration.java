@@ -15,13 +15,13 @@ public class ActuatorConfiguration {
         return new RaftEndpoint(status);
     }
 
-    /** {@code node} in /actuator/health. */
+    /** The {@code node} component of /actuator/health: liveness. */
     @Bean
     HealthIndicator nodeHealthIndicator(Supplier<ReplicaStatus> status) {
         return () -> RaftHealth.liveness(status.get());
     }
 
-    /** {@code raft} in /actuator/health. */
+    /** The {@code raft} component of /actuator/health: readiness. */
     @Bean
     HealthIndicator raftHealthIndicator(Supplier<ReplicaStatus> status) {
         return () -> RaftHealth.readiness(status.get());

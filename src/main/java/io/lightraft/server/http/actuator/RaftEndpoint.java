@@ -26,18 +26,18 @@ public final class RaftEndpoint {
         return Descriptor.of(status.get());
     }
 
-    /** @return null, which is answered with 404, for another view than {@code status} */
+    /** Answers {@code /actuator/raft/status}. Returns null for any other view, which is answered with 404. */
     @ReadOperation
     public @Nullable Descriptor view(@Selector String view) {
         return view.equals("status") ? raft() : null;
     }
 
     /**
-     * The reply. Indexes are those of the log.
+     * The reply of {@code /actuator/raft}. The indexes are log indexes.
      *
      * @param nodeId this node's index in {@code lightraft.toml}
      * @param impediment what keeps this node from doing all of its work; left out when nothing does
-     * @param leaderId the leader's; null, and still present, when it is not known
+     * @param leaderId the leader's node id; null, but still present, if no leader is known
      */
     public record Descriptor(
             int nodeId,

@@ -3,7 +3,7 @@ package io.lightraft.server.http.actuator;
 import io.lightraft.node.api.ReplicaStatus;
 import org.springframework.boot.health.contributor.Health;
 
-/** Tells the actuator's health from a node's status. The reasons are for people, and their words may change. */
+/** Derives the actuator's health from a node's status. The reasons are for people, and their wording may change. */
 final class RaftHealth {
 
     private RaftHealth() {}
@@ -24,7 +24,7 @@ final class RaftHealth {
         return health.build();
     }
 
-    /** Up when the node knows a leader and has caught up. Out of service is a matter of waiting. */
+    /** Up when the node knows a leader and has caught up. Out of service means that waiting is enough. */
     static Health readiness(ReplicaStatus status) {
         Health.Builder health;
         Integer leaderId = status.leaderId();

@@ -11,9 +11,9 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.io.NumberOutput;
 
 /**
- * Writes the values of a column as JSON. The declared type decides how, as in rqlite, whose clients rely on it: a boolean
- * column's integers are true and false, dates are RFC 3339, and a blob in a column of text, or in one without a type, is
- * written as the text it may be. Only {@code blob_array} always shows the bytes of a blob.
+ * Writes the values of a column as JSON. The declared type decides how, as in rqlite, whose clients rely on it.
+ * Integers in a boolean column become true and false, and dates become RFC 3339. A blob in a text column, or in a
+ * column without a type, is written as text. Only {@code blob_array} always shows the bytes of a blob.
  */
 final class ColumnFormat {
 
@@ -70,8 +70,8 @@ final class ColumnFormat {
     }
 
     /**
-     * A number of at most 17 digits; whole ones without a fraction. JSON has no infinity: a number too great for a
-     * double, which is what SQLite itself prints, is read back as one by nearly every parser.
+     * Formats a number with at most 17 digits, and a whole number without a fraction. JSON has no infinity, so that is
+     * written as a number too large for a double, as SQLite does. Nearly every parser reads it back as infinity.
      */
     static String number(double value) {
         if (Double.isInfinite(value)) {

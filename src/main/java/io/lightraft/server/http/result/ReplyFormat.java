@@ -20,7 +20,10 @@ import tools.jackson.core.util.Separators;
  */
 public record ReplyFormat(boolean timings, boolean associative, boolean blobArray, boolean pretty) {
 
-    /** Neither closes nor flushes the stream below: short replies then get a Content-Length, and can be taken back. */
+    /**
+     * Creates generators that neither close nor flush their stream, so that short replies get a Content-Length and can
+     * still be discarded.
+     */
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
             .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)

@@ -12,13 +12,13 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.exc.JacksonIOException;
 
 /**
- * Writes results as rqlite's JSON while they come. Only a result's columns are held back until its first row, as an
- * expression's type is that of its first value. Keys come in a fixed order, and those whose value would be zero or empty
- * are left out. Confined to the thread of its request.
+ * Writes results as rqlite's JSON as they arrive. Only a result's columns are held back until its first row, as an
+ * expression's type is that of its first value. Keys come in a fixed order, and those whose value would be zero or
+ * empty are left out. Confined to the thread of its request.
  */
 public final class ResultWriter implements ResultSink {
 
-    /** Ends a request: its remaining results are not wanted. */
+    /** Thrown to end a request whose remaining results are not wanted. */
     public static final class Enough extends IOException {}
 
     private final JsonGenerator json;
@@ -28,18 +28,20 @@ public final class ResultWriter implements ResultSink {
     private final long startNanos = System.nanoTime();
     private long resultStartNanos = startNanos;
     private boolean begun;
-    /** Results that are complete. */
+    /** How many results are complete. */
     private int written;
-    /** Of the open result: null when none is open. */
+    /** The columns of the open result; null if no result is open. */
     private @Nullable List<ColumnFormat> columns;
-    /** Of the open result: the columns by name, in the order in which their values are written in a row. */
+    /** The open result's column indexes by name, in the order in which an associative row lists them. */
     private Map<String, Integer> order = Map.of();
 
     private boolean rowsBegun;
 
     /**
-     * @param reads for a request that only reads: its failures are written as results that have no rows
-     * @param stopsAtFailure nothing after the first failure is wanted
+     * Creates a writer for one reply.
+     *
+     * @param reads whether the request only reads; in the associative form its failures then get an empty list of rows
+     * @param stopsAtFailure whether the first failure ends the request
      */
     public ResultWriter(OutputStream out, ReplyFormat format, boolean reads, boolean stopsAtFailure) {
         this.json = format.generator(out);
@@ -137,7 +139,7 @@ public final class ResultWriter implements ResultSink {
         }
     }
 
-    /** Lets all results fail that are missing to {@code total}; an open one is ended with the error. */
+    /** Writes errors until there are {@code total} results. An open result is ended with the error. */
     public void failRest(int total, int code, String message) throws IOException {
         while (columns != null || written < total) {
             failed(code, message);
@@ -147,13 +149,17 @@ public final class ResultWriter implements ResultSink {
     /**
      * Ends the reply.
      *
-     * @param error what kept the request as a whole from being done; a result that is still open tells it too
+     * @param error why the whole request failed, or null; a result that is still open gets this error, too
      */
     public void finish(@Nullable String error) throws IOException {
         finish(error, null);
     }
 
-    /** @param sequenceNumber of the request, if its client wants to know */
+    /**
+     * Ends the reply, optionally with a sequence number.
+     *
+     * @param sequenceNumber the request's sequence number; null if the client expects none
+     */
     public void finish(@Nullable String error, @Nullable Long sequenceNumber) throws IOException {
         io(() -> {
             begin();
@@ -247,7 +253,7 @@ public final class ResultWriter implements ResultSink {
         json.writeEndArray();
     }
 
-    /** The time since the result before; the first one's includes what the request waited for. */
+    /** Counts a result, and writes the time since the previous one. The first time includes the request's waiting. */
     private void completeResult() {
         time(resultStartNanos);
         resultStartNanos = System.nanoTime();
@@ -261,7 +267,7 @@ public final class ResultWriter implements ResultSink {
         }
     }
 
-    /** The generator hides the IOException of a client that is gone, which is for the engine to see. */
+    /** Runs the writes, and unwraps the IOException that Jackson hides: the engine must see that the client is gone. */
     private static void io(Runnable writes) throws IOException {
         try {
             writes.run();

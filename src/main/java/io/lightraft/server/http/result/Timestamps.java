@@ -14,12 +14,12 @@ import java.time.temporal.TemporalAccessor;
 /** Writes values in columns of type date, datetime or timestamp as RFC 3339 in UTC, which rqlite's clients expect. */
 final class Timestamps {
 
-    /** More seconds than this (the year 33658) are taken for milliseconds. */
+    /** Numbers beyond this (the year 33658 in seconds) are read as milliseconds. */
     private static final long MAX_SECONDS = 1_000_000_000_000L;
 
     private static final int DATE_LENGTH = "2024-05-01".length();
 
-    /** A date; then, if at all, T and a time; then, if at all, seconds, their fraction and an offset. */
+    /** Parses a date, optionally with T and a time. The time may have seconds, and then a fraction and an offset. */
     private static final DateTimeFormatter PARSER = new DateTimeFormatterBuilder()
             .appendPattern("uuuu-MM-dd")
             .optionalStart()
@@ -37,7 +37,7 @@ final class Timestamps {
             .toFormatter()
             .withResolverStyle(ResolverStyle.STRICT);
 
-    /** An Instant's own form would pad the fraction to 3, 6 or 9 digits. */
+    /** Writes a timestamp. {@code Instant.toString} would pad the fraction to 3, 6 or 9 digits. */
     private static final DateTimeFormatter FORMAT = new DateTimeFormatterBuilder()
             .appendPattern("uuuu-MM-dd'T'HH:mm:ss")
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
@@ -47,7 +47,7 @@ final class Timestamps {
 
     private Timestamps() {}
 
-    /** A text that is no date stays as it is. */
+    /** Converts a date or a timestamp to RFC 3339. Any other text is returned unchanged. */
     static String ofText(String text) {
         String unzoned = text.endsWith("Z") ? text.substring(0, text.length() - 1) : text;
         boolean spaced = unzoned.length() > DATE_LENGTH && unzoned.charAt(DATE_LENGTH) == ' ';
@@ -58,7 +58,7 @@ final class Timestamps {
                     ? zoned.toInstant()
                     : LocalDateTime.from(parsed).toInstant(ZoneOffset.UTC);
             return FORMAT.format(instant);
-        } catch (DateTimeException e) { // or one that Java can't write
+        } catch (DateTimeException e) { // not a date, or one that Java can't format
             return text;
         }
     }

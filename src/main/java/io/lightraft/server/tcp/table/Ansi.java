@@ -8,7 +8,7 @@ public final class Ansi {
 
     private Ansi() {}
 
-    /** An error as one red line, with its line break. What the message quotes can't add escape sequences of its own. */
+    /** Formats an error as one red line, with its line break. Escape sequences in the message are made harmless. */
     public static String error(String message) {
         return RED + "Error: " + CellText.onOneLine(message) + RESET + "\n";
     }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.NumberOutput;
 
 /**
- * Writes the text of one cell of a table, line by line. Nothing in it can move the cursor or change the terminal: control
- * characters, those that turn the direction of text, and halves of surrogate pairs are shown as escapes. Never copies the
+ * Writes the text of one cell of a table, line by line. Nothing in it can move the cursor or change the terminal:
+ * control characters, bidirectional formatting characters and lone surrogates are shown as escapes. Never copies the
  * text, which may be large.
  */
 public final class CellText {
@@ -34,12 +34,12 @@ public final class CellText {
         this.keepsTabs = keepsTabs;
     }
 
-    /** The text of a statement that may be run again, so that tabs stay what they are. */
+    /** Wraps an SQL statement. Its tabs are not escaped, so that the output can be run again. */
     public static CellText ofSql(String sql) {
         return new CellText(sql, true);
     }
 
-    /** A value of SQLite as people see it: NULL, numbers as SQLite writes them, blobs as its literals. */
+    /** Formats an SQLite value for people: NULL, numbers as SQLite writes them, and blobs as SQL literals. */
     public static String of(@Nullable Object value) {
         if (value == null) {
             return "NULL";
@@ -50,7 +50,7 @@ public final class CellText {
         return value instanceof Double real ? ofReal(real) : value.toString();
     }
 
-    /** The shortest digits that give the same number again, laid out as SQLite does. */
+    /** Formats a REAL as SQLite does, with the fewest digits that parse back to the same number. */
     private static String ofReal(double real) {
         if (Double.isInfinite(real)) {
             return real > 0 ? "Inf" : "-Inf";

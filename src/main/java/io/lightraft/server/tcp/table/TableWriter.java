@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws results as tables while they come. Rows become a bordered table; the widths of its columns are those of the first
- * rows (held back until there are enough of them, by count or size), and a later, wider cell runs over its border rather
- * than being cut. A cell of several lines goes on below, in the same column.
+ * Draws results as bordered tables as they arrive. The first rows decide the column widths, and are held back until
+ * there are enough of them, by count or size. A later, wider cell runs over its border rather than being cut. A cell
+ * with several lines continues below, in the same column.
  */
 public final class TableWriter implements ResultSink {
 
@@ -33,7 +33,11 @@ public final class TableWriter implements ResultSink {
     private boolean failed;
     private int code;
 
-    /** @param line where the statement begins in the session's input; errors name it */
+    /**
+     * Creates a writer for one statement or command.
+     *
+     * @param line the line where it begins in the session's input; error messages name it
+     */
     public TableWriter(Writer out, int line) {
         this.out = out;
         this.line = line;
@@ -98,7 +102,7 @@ public final class TableWriter implements ResultSink {
         return failed;
     }
 
-    /** An error line, below the table that it cut short; a table without any row yet is not drawn. */
+    /** Writes an error line, below the table that the error cut short. A table without any rows is not drawn. */
     public void error(String message) throws IOException {
         failed = true;
         if (holdsHead && head.isEmpty()) {
