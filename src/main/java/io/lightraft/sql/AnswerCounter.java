@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the answers to a plan on their way to a sink, and passes on one for each string: that of its last statement, or of
- * the first that failed, behind which it ends. Confined to one request.
+ * Tracks the answers to a plan's statements, and passes one answer per SQL string on to a sink. That is the answer of
+ * the string's last statement, or of its first failed one, which ends the string. Confined to one request.
  */
 final class AnswerCounter implements ResultSink {
 
@@ -29,12 +29,12 @@ final class AnswerCounter implements ResultSink {
         this.plan = plan;
     }
 
-    /** The place in the plan of the statement whose answer comes next. */
+    /** The index in the plan of the statement whose answer comes next. */
     int next() {
         return next;
     }
 
-    /** The place of the last one that was answered. */
+    /** The index of the statement that was answered last. */
     int last() {
         return last;
     }
@@ -43,12 +43,12 @@ final class AnswerCounter implements ResultSink {
         return lastFailed;
     }
 
-    /** The outcome of the last that failed, if any did. */
+    /** The outcome of the last failed statement, or {@code DONE} if none failed. */
     Outcome outcome() {
         return outcome;
     }
 
-    /** Whether a statement failed that SQLite would have run. */
+    /** Whether a statement failed with one of Lightraft's own errors, not one of SQLite's. */
     boolean hasOwnFailure() {
         return ownFailure;
     }

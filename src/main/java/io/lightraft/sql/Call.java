@@ -5,15 +5,15 @@ import io.lightraft.sql.api.ReadOptions;
 import java.time.Duration;
 
 /**
- * What a session asks for at the moment, and how long that may take.
+ * A session's current request, with its time limits.
  *
- * @param options for what reads
- * @param deadline for waiting: for a leader, for the write lock, for a reader
- * @param work how long what it asks for may run
+ * @param options apply to its reads
+ * @param deadline ends the wait for a leader, for the write lock or for a reader
+ * @param work how long its statements may run
  */
 record Call(Session session, ReadOptions options, Deadline deadline, Duration work) {
 
-    /** A call of the node itself. */
+    /** Creates a call that the node makes for itself, not for a client. */
     static Call ofNode(Duration timeout, Duration work) {
         return new Call(new Session(), ReadOptions.DEFAULT, Deadline.in(timeout), work);
     }

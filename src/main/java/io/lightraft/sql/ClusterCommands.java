@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Brings commands into the log, and their results back: those of sessions, and those for the whole database. Thread-safe. */
+/** Proposes commands and returns their results, both for sessions and for the whole database. Thread-safe. */
 public final class ClusterCommands {
 
     private static final Duration MAX_LOAD_TIME = Duration.ofDays(1);
@@ -32,8 +32,8 @@ public final class ClusterCommands {
     private final Duration work;
 
     /**
-     * @param rulesVersion which version of the rules all nodes go by
-     * @param work how long it may take to put a loaded database in its place, once it is everywhere
+     * @param rulesVersion supplies the version of the rules that is in force on all nodes
+     * @param work how long it may take to install a loaded database, once all nodes have it
      */
     ClusterCommands(
             Replicator<List<StatementResult>> replicator, ReaderPool readers, IntSupplier rulesVersion, Duration work) {
@@ -44,8 +44,8 @@ public final class ClusterCommands {
     }
 
     /**
-     * Compares the content of all nodes as of one index. Writes go on meanwhile. One at a time: each holds a snapshot on
-     * every node, and a node that has too many of them leaves some out.
+     * Compares the content of all nodes at one log index, while writes continue. Comparisons run one at a time: each
+     * holds a snapshot on every node, and a node with too many open snapshots skips some.
      */
     public synchronized ContentHashes hashContent(Duration timeout) {
         Deadline deadline = Deadline.in(timeout);
@@ -54,17 +54,17 @@ public final class ClusterCommands {
     }
 
     /**
-     * What all nodes of the running cluster go by, as this node has applied it, by the names in {@code lightraft.toml}:
-     * {@code steps}, {@code statementBytes} and others; {@code foreignKeys} is 0 or 1.
+     * Returns the cluster's settings as this node has applied them, by their names in {@code lightraft.toml}: {@code
+     * steps}, {@code statementBytes} and others. {@code foreignKeys} is 0 or 1.
      */
     public Map<String, Long> settings() {
         return readers.limits().settingsByName();
     }
 
     /**
-     * Returns when the changes are in force on this node; what is not named stays as it is.
+     * Changes the named cluster settings and leaves the others alone. Returns once this node has applied the changes.
      *
-     * @throws ReplicaException.Rejected for an unknown name or a value out of range, in words for the user
+     * @throws ReplicaException.Rejected for an unknown name or a value out of range, with a message for the user
      */
     public void changeSettings(Map<String, Long> changes, Duration timeout) {
         checkTrusted();
@@ -73,9 +73,9 @@ public final class ClusterCommands {
     }
 
     /**
-     * Keeps a short text on all nodes, outside of the tables of users; returns when this one has it.
+     * Stores a short text in the registry of all nodes, outside the users' tables. Returns once this node has it.
      *
-     * @param value null forgets the name
+     * @param value null removes the name
      */
     public void register(String name, @Nullable String value, Duration timeout) {
         checkTrusted();
@@ -83,10 +83,10 @@ public final class ClusterCommands {
     }
 
     /**
-     * Puts a whole database in the place of this one, on all nodes at the same entry of the log. May take hours.
+     * Replaces the whole database, on all nodes at the same log entry. May take hours.
      *
-     * @param timeout how long it may wait for a leader, and for others who write, at each step
-     * @return null when it was done, else why not
+     * @param timeout how long each step may wait for a leader and for other writers
+     * @return null on success, otherwise the failure
      */
     public StatementResult.@Nullable Failed load(Command.Load load, Duration timeout) {
         checkTrusted();
@@ -112,10 +112,10 @@ public final class ClusterCommands {
         }
     }
 
-    /** Appends a command of any length, and waits for what became of it here. */
+    /** Appends a command of any length, and waits for its results on this node. */
     List<StatementResult> propose(Command command, Deadline deadline) {
         byte[] bytes = encode(command);
-        // One that came in parts is known by these, which are gone once it was applied.
+        // A command sent in parts can't be proposed again: it refers to its parts, which are gone once it is applied.
         boolean repeatable =
                 bytes.length <= Command.PART_BYTES && command instanceof Command.Write write && write.key() != null;
         return append(
@@ -133,7 +133,7 @@ public final class ClusterCommands {
         } catch (IllegalArgumentException e) {
             throw new ReplicaException.Rejected(String.valueOf(e.getMessage()));
         }
-        // A command begins with the number of its format, which is the first version of the rules that knows it.
+        // The first byte of a command is its format, which is also the first version of the rules that can read it.
         if (rulesVersion.getAsInt() < bytes[0] || rulesVersion.getAsInt() < 2 && bytes.length > Command.PART_BYTES) {
             throw new ReplicaException.Busy("some node of the cluster runs an older release, which can't read this"
                     + " write. Nothing was done; upgrade all nodes, and try again.");

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the results of a session's statements, with all their rows. */
+/** A sink that collects the results of a session's statements in memory, with all their rows. */
 final class Collector implements ResultSink {
 
     private final Session session;

@@ -25,8 +25,8 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs SQL on a replica: writes go through the log, and reads wait as their level asks and then use this node's own file.
- * Thread-safe.
+ * Runs SQL on a replica. Writes go through the log. Reads wait as long as their level requires, and then use this
+ * node's own file. Thread-safe.
  */
 public final class Database implements SqlEngine {
 
@@ -43,9 +43,11 @@ public final class Database implements SqlEngine {
     private final RequestLog requests;
 
     /**
-     * @param rulesVersion which version of the rules all nodes go by
-     * @param limits how long a statement may run when its client doesn't say, and how long a transaction may be idle
-     * @param log of what clients ask for here
+     * Creates the SQL engine of a replica.
+     *
+     * @param rulesVersion supplies the version of the rules that is in force on all nodes
+     * @param limits how long a statement may run by default, and how long a transaction may be idle
+     * @param log records the requests of this node's clients
      */
     public Database(
             Replicator<List<StatementResult>> replicator,
@@ -67,7 +69,7 @@ public final class Database implements SqlEngine {
         descriptions = new Descriptions(this, reads);
     }
 
-    /** What concerns the whole database, and no session. */
+    /** Returns the operations that concern the whole database rather than a session. */
     public ClusterCommands commands() {
         return commands;
     }
@@ -138,7 +140,7 @@ public final class Database implements SqlEngine {
                 return answers.outcome();
             });
         } finally {
-            transactions.close(session); // which a failure has left open
+            transactions.close(session); // rolls back a transaction that a failure left open
         }
     }
 
@@ -154,7 +156,7 @@ public final class Database implements SqlEngine {
         return descriptions.of(session, checked, options);
     }
 
-    /** What each of the strings holds; those that hold nothing are left out. */
+    /** Splits each SQL string into its statements. Strings without any are left out. */
     private List<List<ParsedStatement>> parse(List<Statement> strings) {
         return withinLimits(strings.stream()
                 .map(ParsedStatement::parse)
@@ -171,7 +173,7 @@ public final class Database implements SqlEngine {
                 .toList();
     }
 
-    /** The key of all statements that were sent, those that are refused here included. */
+    /** Builds the idempotency key, if the client gave one. It covers all statements sent, even those refused here. */
     private static @Nullable IdempotencyKey key(WriteOptions options, List<Statement> given) {
         String text = options.idempotencyKey();
         if (text == null) {
@@ -187,10 +189,10 @@ public final class Database implements SqlEngine {
     }
 
     /**
-     * Runs what has no answer yet, each statement as if it was typed once the one before was answered. Ends at a failure that
-     * leaves out others, and always at one of Lightraft's own, or by which a transaction ended.
+     * Runs the statements that have no answer yet, each as if it was typed after the previous one was answered. Stops
+     * at a failure that skips other statements, that is one of Lightraft's own, or that ended a transaction.
      *
-     * @throws ReplicaException when the next one was not done, or nobody knows
+     * @throws ReplicaException if the next statement was not run, or its outcome is unknown
      */
     private void runSteps(Session session, StatementPlan plan, ReadOptions options, AnswerCounter answers)
             throws IOException {
@@ -204,7 +206,7 @@ public final class Database implements SqlEngine {
             try {
                 runStep(call, step, answers);
             } catch (ReplicaException.OutcomeUnknown e) {
-                if (plan.isWhole() || answers.next() == end - 1) { // which its client reports as a whole
+                if (plan.isWhole() || answers.next() == end - 1) { // the client reports it for the whole request
                     throw e;
                 }
                 while (answers.next() < end) { // they were sent together
@@ -222,7 +224,10 @@ public final class Database implements SqlEngine {
         }
     }
 
-    /** Each string up to its first failure, which ends the request if it is Lightraft's, or ends a transaction. */
+    /**
+     * Runs each SQL string up to its first failure. That failure ends the whole request if it is one of Lightraft's
+     * own, or if the string belongs to a transaction.
+     */
     private void runStrings(Session session, StatementPlan plan, ReadOptions options, AnswerCounter answers)
             throws IOException {
         while (answers.next() < plan.size()) {
@@ -323,7 +328,7 @@ public final class Database implements SqlEngine {
         }
     }
 
-    /** Null if the session may write. */
+    /** Returns why the session may not write, or null if it may. */
     private @Nullable String whyReadOnly(Session session) {
         OpenTransaction open = session.transaction;
         return session.isReadOnly()

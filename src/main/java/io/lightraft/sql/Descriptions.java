@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Tells what statements would give, without running them. Thread-safe. */
+/** Describes the parameters and result columns of statements, without running them. Thread-safe. */
 final class Descriptions {
 
     private final SqlEngine engine;
@@ -47,7 +47,7 @@ final class Descriptions {
         }
     }
 
-    /** It may be about a table that only the open transaction has. */
+    /** Finds a query's columns inside the open transaction, as it may use a table that exists only there. */
     private List<Column> columnsInTransaction(
             Session session, ParsedStatement statement, int parameters, ReadOptions options) throws IOException {
         String sql = "SELECT * FROM (" + statement.statement().sql() + "\n) LIMIT 0";

@@ -14,22 +14,24 @@ final class OpenTransaction {
     final Savepoints<@Nullable Void> savepoints = new Savepoints<>();
 
     /**
-     * Why it was rolled back while the session had it open, or never began: what was meant to be in it must not be run
-     * either, until the session ends it or begins anew.
+     * Why the transaction was rolled back under its session, or never began; null if all is well. Statements meant for
+     * it must then not run, until the session ends it or begins a new one.
      */
     @Nullable
     String failure;
 
     /**
-     * The reader of this node that it holds where it only reads; null before its first statement, and while the leader
-     * runs it.
+     * The local reader that a read-only transaction holds. Null before its first statement, and if it runs on the
+     * leader.
      */
     @Nullable
     Reader reader;
 
     boolean onLeader;
 
-    /** @param opening the statement by which it was opened */
+    /**
+     * @param opening the statement that opened the transaction
+     */
     OpenTransaction(ClientTransaction client, TransactionControl opening) {
         this.client = client;
         readOnly = opening.kind() == TransactionControl.Kind.BEGIN_READONLY;

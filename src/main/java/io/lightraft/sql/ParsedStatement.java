@@ -15,21 +15,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client's statement, and what its text tells. It is parsed once, where it comes in, and passed on as this. */
+/** A client's statement with its parsed text. It is parsed once, on arrival, and passed on in this form. */
 public record ParsedStatement(Statement statement, SqlText text) {
 
     private static final String PRAGMA = "PRAGMA ";
     private static final SqlTexts TEXTS = new SqlTexts();
 
-    /** One without values. */
+    /** Creates a statement without parameter values. */
     public static ParsedStatement of(SqlText text) {
         return new ParsedStatement(Statement.of(text.sql()), text);
     }
 
     /**
-     * What a client sent as one, cut into statements; empty if there is nothing to run.
+     * Splits a client's SQL string into statements. The list is empty if there is nothing to run.
      *
-     * @throws ReplicaException.Rejected when there are values for more than one
+     * @throws ReplicaException.Rejected if the string has parameter values and more than one statement
      */
     public static List<ParsedStatement> parse(Statement given) {
         List<SqlText> texts = TEXTS.statements(given.sql());
@@ -46,9 +46,10 @@ public record ParsedStatement(Statement statement, SqlText text) {
     }
 
     /**
-     * The same, or refused for its length: what SQLite would say as well, but before it travels.
+     * Returns this statement, or a refused copy if its text or a value is too long. SQLite would refuse it too, but
+     * only after it was sent.
      *
-     * @throws ReplicaException.Rejected when the text, or a value, can't be stored
+     * @throws ReplicaException.Rejected if the text or a value can't be stored as UTF-8
      */
     ParsedStatement within(ClusterLimits limits) {
         int longest = limits.maxStatementBytes();
@@ -68,7 +69,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
                 : this;
     }
 
-    /** The same, not to be run, though SQLite would. */
+    /** Returns a copy that Lightraft refuses to run, although SQLite would run it. */
     ParsedStatement refused(String why) {
         return refused(SqlErrors.REFUSED, why);
     }
@@ -98,7 +99,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
         return text.kind();
     }
 
-    /** What it does to a transaction. */
+    /** Returns what the statement does to its session's transaction. */
     public TransactionControl control() {
         return text.control();
     }
@@ -107,7 +108,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
         return text.head().verb().equals("DROP") && text.head().word().equals("TABLE");
     }
 
-    /** Whether it can be one of several statements in an entry of the log, which has one SQLite transaction. */
+    /** Whether the statement can share a log entry, and so one SQLite transaction, with other statements. */
     boolean fitsEntry() {
         return switch (kind()) {
             case WRITE, TEMPORARY, READ, NOTHING -> true;
@@ -115,7 +116,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
         };
     }
 
-    /** Whether it writes nothing. */
+    /** Whether the statement writes nothing. */
     public boolean onlyReads() {
         return switch (kind()) {
             case READ, LOCAL_READ, NOTHING -> true;
@@ -123,24 +124,27 @@ public record ParsedStatement(Statement statement, SqlText text) {
         };
     }
 
-    /** Whether it can be in a query: it writes nothing, but may set something for its session. */
+    /** Whether the statement is allowed in a query: it writes nothing, but may change a session setting. */
     public boolean fitsQuery() {
         return onlyReads() || kind() == Kind.SETTING;
     }
 
     /**
-     * What SQLite gets of it. A PRAGMA that asks for a setting is answered here: a connection isn't told of all of them,
-     * nor of foreign_keys within a transaction.
+     * Returns the statement to give to SQLite. A PRAGMA that reads a setting becomes a SELECT of the session's value: a
+     * connection doesn't get all settings, and doesn't get foreign_keys within a transaction.
      */
     Statement forSqlite(Settings ofSession) {
         String sql = statement.sql();
         Setting setting = sql.startsWith(PRAGMA) ? Setting.of(sql.substring(PRAGMA.length())) : null;
-        return setting == null || setting == Setting.CASE_SENSITIVE_LIKE // which SQLite doesn't tell either
+        return setting == null || setting == Setting.CASE_SENSITIVE_LIKE // SQLite doesn't report this one either
                 ? statement
                 : Statement.of("SELECT " + (ofSession.has(setting) ? 1 : 0) + " AS " + setting.pragma());
     }
 
-    /** The same for an entry of the log: what only tunes a connection must not reach those of the nodes. */
+    /**
+     * Returns the statement to put in a log entry. One that only tunes a connection becomes a no-op, as it must not
+     * reach the nodes' connections.
+     */
     Statement forEntry(Settings ofSession) {
         return kind() == Kind.NOTHING ? Statement.of("SELECT 1 WHERE 0") : forSqlite(ofSession);
     }

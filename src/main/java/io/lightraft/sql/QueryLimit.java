@@ -25,23 +25,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at a statement in the schema as it is, before it leaves for the log. Some SQLite would need gigabytes to prepare,
- * which nothing can interrupt, and every node would. And a write can't read a view that each node answers in its own way.
- * Thread-safe.
+ * Checks a statement against the current schema before it goes to the log. SQLite needs gigabytes to prepare some
+ * statements and can't be interrupted meanwhile, and every node would have to do it. Also, a write must not read a view
+ * whose rows differ from node to node. Thread-safe.
  */
 final class QueryLimit {
 
     private static final Logger log = LoggerFactory.getLogger(QueryLimit.class);
 
-    /** Some hundred milliseconds. */
+    /** The query size from which a write is heavy. SQLite needs a few hundred milliseconds to prepare it. */
     private static final double HEAVY = 1 << 18;
 
     private static final String DEFINITIONS = "SELECT type, name, sql, tbl_name FROM main.sqlite_schema"
             + " WHERE type IN ('view', 'trigger') OR type = 'table' AND instr(lower(sql), ' as ') > 0";
 
     /**
-     * @param triggers how much a write to a table brings with it, by its name in small letters
-     * @param ofNode why writes can't use a view that came with a loaded file, by its name in small letters
+     * What the checks need to know of one version of the schema.
+     *
+     * @param triggers the size that triggers add to a write, by lower-case table name
+     * @param ofNode why writes can't use a view that came with a loaded file, by lower-case view name
      */
     private record Schema(int version, RelationSizes sizes, Map<String, Double> triggers, Map<String, String> ofNode) {}
 
@@ -54,13 +56,16 @@ final class QueryLimit {
         this.readers = readers;
     }
 
-    /** Why a statement can't be run; null if it can. What it makes for others of its transaction is remembered. */
+    /**
+     * Returns why a statement can't be run, or null if it can. The session remembers the views and tables that the
+     * statement creates, for later statements of its transaction.
+     */
     @Nullable
     String complaint(Session session, ParsedStatement statement) throws IOException {
         return size(session, statement) < QuerySize.MAX ? refusalOfView(statement) : QuerySize.TOO_LARGE;
     }
 
-    /** Each node would write something else. */
+    /** Returns why a write is refused if it reads a view that differs from node to node; otherwise null. */
     private @Nullable String refusalOfView(ParsedStatement statement) {
         Map<String, String> views = schema.ofNode;
         SqlHead head = statement.text().head();
@@ -73,7 +78,7 @@ final class QueryLimit {
         return read.isEmpty() ? null : views.get(read.get(0));
     }
 
-    /** Notes which of the views are asked for. */
+    /** Returns a schema lookup that adds a name to {@code read} whenever it is one of the views. */
     private static Function<String, @Nullable Relation> noting(Map<String, String> views, List<String> read) {
         return name -> {
             if (views.containsKey(name)) {
@@ -83,7 +88,7 @@ final class QueryLimit {
         };
     }
 
-    /** Whether a write is to be tried on one node before all have to do it. */
+    /** Whether a write is so large that it should be tried on one node before all nodes have to run it. */
     boolean isHeavy(Session session, ParsedStatement statement) throws IOException {
         return size(session, statement) >= HEAVY;
     }
@@ -101,10 +106,10 @@ final class QueryLimit {
             all.add(table, sql);
             session.made = all;
             Relation relation = made.equals("TABLE") ? all.apply(table.toLowerCase(Locale.ROOT)) : null;
-            columns = relation == null ? 0 : relation.largest(); // whoever copies or compares the data reads them all
+            columns = relation == null ? 0 : relation.largest(); // copying or comparing the data reads all columns
         }
         if (made.equals("VIEW") || made.equals("TRIGGER")) {
-            return 0; // only read
+            return 0; // SQLite only parses the definition
         }
         boolean small = sizes.largest() < QuerySize.SMALL && QuerySize.atMost(sql) < HEAVY;
         double triggers = table == null || known.triggers.isEmpty()
@@ -113,7 +118,7 @@ final class QueryLimit {
         return columns + triggers + (small ? 0 : QuerySize.of(sql, sizes));
     }
 
-    /** As it was will do while no reader is free: a write waits for none. */
+    /** Returns the current schema, or the last known one if no reader is free: a write doesn't wait for a reader. */
     private Schema schema() throws IOException {
         int version = readers.generation();
         Schema known = schema;
@@ -161,7 +166,7 @@ final class QueryLimit {
                         "the view " + Token.quoted(name) + " is for reading only: " + text.refusal());
             }
         });
-        // Whoever reads such a view is one, too.
+        // A view that reads such a view also differs from node to node.
         for (int before = -1; before < views.size() && !views.isEmpty(); ) {
             before = views.size();
             definitions.forEach((name, sql) -> {

@@ -12,9 +12,9 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@code BEGIN READONLY}: transactions that hold a reader of this node, with one snapshot, from their first statement
- * to their end. So the leader has no part in them, and rows come as they are found, however many. Where half of the readers
- * are held already, others run on the leader, as if they might write. Thread-safe.
+ * Runs {@code BEGIN READONLY} transactions. Each holds a local reader, with one snapshot, from its first statement to
+ * its end. So the leader is not involved, and any number of rows can be streamed. Once they hold half of the readers,
+ * further ones run on the leader like ordinary transactions. Thread-safe.
  */
 final class ReadOnlyTransactions {
 
@@ -23,7 +23,9 @@ final class ReadOnlyTransactions {
     private final Duration idle;
     private final Semaphore free;
 
-    /** @param idle how long one may have nothing to do */
+    /**
+     * @param idle how long a transaction may be idle
+     */
     ReadOnlyTransactions(Replicator<List<StatementResult>> replicator, ReaderPool readers, Duration idle) {
         this.idle = idle;
         this.replicator = replicator;
@@ -34,7 +36,7 @@ final class ReadOnlyTransactions {
     /**
      * Runs statements of an open transaction.
      *
-     * @return null when it has been done; else why the transaction is over, and nothing was run
+     * @return null if they were run; otherwise why the transaction is over, in which case nothing was run
      */
     @Nullable
     String run(Call call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
@@ -67,7 +69,7 @@ final class ReadOnlyTransactions {
         return null;
     }
 
-    /** Whether a transaction is to run here. */
+    /** Whether a transaction runs on this node. The first call decides, and reserves one of the readers for it. */
     boolean has(OpenTransaction open) {
         if (open.readOnly && open.reader == null && !open.onLeader) {
             open.onLeader = !free.tryAcquire();
@@ -75,7 +77,7 @@ final class ReadOnlyTransactions {
         return open.readOnly && !open.onLeader;
     }
 
-    /** It sees everything that was committed before its first statement came. */
+    /** Borrows a reader that sees everything committed before the transaction's first statement arrived. */
     private Reader borrowReader(Call call, OpenTransaction open) {
         try {
             Reads.await(replicator.readIndex(call.deadline().remaining()), call.deadline());

@@ -46,18 +46,18 @@ final class Reader extends ProgressHandler {
 
     private static final Logger log = LoggerFactory.getLogger(Reader.class);
 
-    /** SQLite asks so often whether to go on: about each tenth of a millisecond. */
+    /** How many opcodes SQLite runs between calls of the progress handler: about a tenth of a millisecond. */
     private static final int OPCODES = 10_000;
 
-    /** Only what runs notices that the schema has changed, and not what is merely prepared, as for EXPLAIN. */
+    /** A query that makes SQLite notice a schema change. Merely preparing a statement, as for EXPLAIN, doesn't. */
     private static final String READ_SCHEMA = "SELECT 1 FROM sqlite_schema LIMIT 0";
 
-    /** Longer ones are hardly sent twice, and take much memory. */
+    /** The longest statement that stays prepared. Longer ones are rarely sent twice, and take a lot of memory. */
     private static final int MAX_KEPT_CHARS = 4_000;
 
     private final Path file;
     final SQLiteConnection connection;
-    /** The limits with which it was opened. */
+    /** The limits that the connection was opened with. */
     final ClusterLimits limits;
 
     private final ConnectionSettings settings;
@@ -65,10 +65,10 @@ final class Reader extends ProgressHandler {
     private final DateFunctions dates;
     private final LongTexts texts;
     private volatile String whyEnded = TIMED_OUT;
-    /** When the row was sent that the client is to take; 0 while there is none. */
+    /** Since when the reader has waited for its client to take a row or send a statement; 0 if it isn't waiting. */
     private volatile long rowSentNanos;
 
-    /** How many rows of the statement at hand were sent. */
+    /** How many rows of the current statement were sent. */
     private long rowsSent;
 
     private volatile Deadline deadline = Deadline.in(Duration.ZERO);
@@ -103,20 +103,23 @@ final class Reader extends ProgressHandler {
                 connection, name, 0, 0, arguments -> session == null ? 0 : value.applyAsLong(session));
     }
 
-    /** Interrupts what runs when its time is over. */
+    /** Interrupts the running statement once the deadline has passed. */
     @Override
     protected int progress() {
         return deadline.hasPassed() ? 1 : 0;
     }
 
-    /** Gives what it runs from now on so much time. */
+    /** Sets how long the statements may run, counted from now. */
     void allow(Duration work) {
         rowSentNanos = 0;
         whyEnded = TIMED_OUT;
         deadline = Deadline.in(work);
     }
 
-    /** Waits for its session's next statement, for so long, and less when others wait for a reader. */
+    /**
+     * Marks the reader as idle until its session's next statement. It may stay idle for the given time, or less if
+     * others are waiting for a reader.
+     */
     void rest(Duration idle) {
         whyEnded = "it was idle for more than " + idle.toMillis() + " ms";
         rowSentNanos = System.nanoTime();
@@ -127,31 +130,31 @@ final class Reader extends ProgressHandler {
         return whyEnded;
     }
 
-    /** Interrupts what runs; everything else until {@link #end} fails with a timeout. */
+    /** Interrupts the running statement. All further ones fail with a timeout until {@link #end}. */
     void expire() {
         interrupt(TIMED_OUT);
     }
 
-    /** Interrupts what runs, and says why; everything else until {@link #end} fails with the same words. */
+    /** Interrupts the running statement. It and all further ones fail with the given reason until {@link #end}. */
     void interrupt(String reason) {
-        if (!deadline.hasPassed()) { // else it would never be stuck, to who says so again and again
+        if (!deadline.hasPassed()) { // otherwise repeated calls would keep it from ever counting as stuck
             whyEnded = reason;
             deadline = Deadline.in(Duration.ZERO);
         }
     }
 
-    /** Whether the client has not taken a row for so long. */
+    /** Whether the reader has been waiting for its client for longer than the given time. */
     boolean isUnreadFor(Duration time) {
         long since = rowSentNanos;
         return since != 0 && System.nanoTime() - since > time.toNanos();
     }
 
-    /** Whether its user had the time to notice that it is over, and has not. */
+    /** Whether the deadline passed more than {@code timeout} ago, long enough for the reader's user to notice. */
     boolean isStuck(Duration timeout) {
         return new Deadline(deadline.nanoTime() + timeout.toNanos()).hasPassed();
     }
 
-    /** The snapshot is taken by the first statement that follows. */
+    /** Begins a read transaction for a session. The first statement that follows takes the snapshot. */
     void begin(Session forSession, Settings itsSettings) throws SQLException {
         session = forSession;
         ofSession = itsSettings;
@@ -159,13 +162,13 @@ final class Reader extends ProgressHandler {
         prepared.run("BEGIN");
     }
 
-    /** Goes over to other settings of the session, in the same snapshot. */
+    /** Switches to the session's new settings, and keeps the snapshot. */
     void use(Settings newSettings, ResultSink sink) throws IOException {
         ofSession = newSettings;
         try {
             checkTime();
             settings.use(ofSession);
-            settings.forget(); // SQLite has not taken all of them there
+            settings.forget(); // SQLite ignores some of them within a transaction
         } catch (SQLException e) {
             fail(e, sink);
             return;
@@ -173,7 +176,7 @@ final class Reader extends ProgressHandler {
         sink.nothing();
     }
 
-    /** Ends the snapshot. False when it is of no more use. */
+    /** Ends the snapshot. Returns false if the reader can't be used again. */
     boolean end() {
         session = null;
         try {
@@ -184,7 +187,7 @@ final class Reader extends ProgressHandler {
         }
     }
 
-    /** Runs one statement and hands its rows on as SQLite finds them. */
+    /** Runs one statement and streams its rows to the sink. */
     void read(Statement statement, ResultSink sink) throws IOException {
         try {
             stream(statement, sink);
@@ -192,13 +195,13 @@ final class Reader extends ProgressHandler {
             fail(e, sink);
             return;
         } catch (OutOfMemoryError e) {
-            // Mostly of a few huge values at once, which are free again now: a reason to end neither connection nor
-            // node.
+            // The usual cause is a few huge values, which are free again by now. So neither the connection nor the node
+            // has to end.
             log.warn("A query needed more memory than there is: {}", e.getMessage());
             sink.failed(SqlErrors.NO_MEMORY, TOO_LARGE);
             return;
         }
-        rowSentNanos = System.nanoTime(); // some sinks keep rows until then
+        rowSentNanos = System.nanoTime(); // some sinks buffer the rows until the end
         try {
             sink.endOfRows();
         } finally {
@@ -207,7 +210,7 @@ final class Reader extends ProgressHandler {
     }
 
     private void fail(SQLException e, ResultSink sink) throws IOException {
-        if (deadline.hasPassed()) { // interrupted, or closed under it
+        if (deadline.hasPassed()) { // it was interrupted, or its connection was closed
             sink.failed(
                     SqlErrors.INTERRUPT,
                     session == null || !whyEnded.equals(TIMED_OUT)
@@ -221,7 +224,7 @@ final class Reader extends ProgressHandler {
         }
     }
 
-    /** What a statement would give, without running it. */
+    /** Returns the result columns of a statement, without running it. */
     List<Column> columns(String sql) throws SQLException {
         prepared.run(READ_SCHEMA);
         try (PreparedStatement prepared = connection.prepareStatement(sql)) {
@@ -229,11 +232,11 @@ final class Reader extends ProgressHandler {
         }
     }
 
-    /** Runs an integrity check on a connection that knows all there is to check. */
+    /** Runs an integrity check on a separate connection that, unlike a reader, knows the CHECK constraints. */
     private void check(Statement statement, ResultSink sink) throws IOException, SQLException {
         Reader checker = new Reader(file, limits, SqliteConnections.openChecker(file, limits));
         try {
-            setHandler(checker.connection, OPCODES, this); // it has the time that this one has
+            setHandler(checker.connection, OPCODES, this); // it shares this reader's deadline
             checker.deadline = deadline;
             checker.settings.use(ofSession);
             checker.dates.use(System.currentTimeMillis());
@@ -272,7 +275,9 @@ final class Reader extends ProgressHandler {
         }
     }
 
-    /** @param known how many rows the client has from an attempt before, which come in the same order; -1 for no attempt */
+    /**
+     * @param known how many rows to skip, as an earlier attempt sent them in the same order; -1 on the first attempt
+     */
     private void stream(Statement statement, ResultSink sink, long known) throws IOException, SQLException {
         boolean keep = false;
         boolean mayBeKept = mayBeKept(statement.sql());
@@ -300,7 +305,7 @@ final class Reader extends ProgressHandler {
                     rowsSent++;
                 }
             }
-            query.clearParameters(); // which may be large
+            query.clearParameters(); // they may be large
             keep = mayBeKept;
         } finally {
             rowSentNanos = 0;
@@ -310,7 +315,7 @@ final class Reader extends ProgressHandler {
         }
     }
 
-    /** What EXPLAIN and PRAGMA answer is partly found out when they are prepared. */
+    /** Whether a statement may stay prepared. EXPLAIN and PRAGMA may not: preparing them fixes part of their answer. */
     private static boolean mayBeKept(String sql) {
         return sql.length() <= MAX_KEPT_CHARS && sql.regionMatches(true, 0, "SELECT", 0, 6);
     }

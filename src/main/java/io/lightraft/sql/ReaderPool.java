@@ -33,16 +33,16 @@ import org.springframework.dao.DataAccessException;
 /** A bounded number of connections that read the database file, opened as they are needed. Thread-safe. */
 public final class ReaderPool implements FileUser, TransactionFates, AutoCloseable {
 
-    /** How long after its deadline a reader is closed under its user. */
+    /** How long after its deadline a reader is closed, even though it is still in use. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** How long a client may read nothing while others wait for its reader. */
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How long the log's clock is not read anew; an older one only proves less. */
+    /** How long the log's clock is cached. An outdated value is safe: it only proves less. */
     private static final Duration CLOCK_LIFE = Duration.ofSeconds(30);
 
-    /** How long the node itself waits for a reader, and reads. */
+    /** How long the node's own queries may wait for a reader, and how long they may run. */
     private static final Duration SOON = Duration.ofSeconds(1);
 
     private static final int POLL_MILLIS = 200;
@@ -61,17 +61,19 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     private volatile long clockReadNanos =
             System.nanoTime() - CLOCK_LIFE.multipliedBy(2).toNanos();
 
-    /** How many there were. */
+    /** How often the database file has been replaced. */
     private final AtomicInteger files = new AtomicInteger();
 
     /**
-     * @param machine has the file open; the pool has to be closed before that one
+     * Creates a pool for the state machine's database file.
+     *
+     * @param machine has the file open; close the pool before it
      * @param size how many reads may run at once
      */
     public ReaderPool(SqliteStateMachine machine, int size) {
         this.machine = machine;
         this.size = size;
-        // Not a fair one: under load every read would then wait for a thread that has to be woken first.
+        // Not fair: with a fair semaphore, every read under load would wait for another thread to wake up.
         free = new Semaphore(size);
         clock = new ScheduledThreadPoolExecutor(1, task -> {
             Thread thread = new Thread(task, "read-deadlines-" + machine.file().getFileName());
@@ -91,21 +93,21 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         return size;
     }
 
-    /** Changes when the schema may have. */
+    /** Returns a number that changes whenever the schema may have changed. */
     int generation() {
         return machine.writeGate().generation() + files.get();
     }
 
-    /** What is done with a reader. */
+    /** An action that uses a reader. */
     interface Use<T> {
         T with(Reader reader) throws IOException, SQLException;
     }
 
     /**
-     * Lends a reader on a snapshot of its own; when the time for its work is over, its statement is interrupted.
+     * Runs an action with a reader on a new snapshot. Its statement is interrupted when the call's work time is up.
      *
-     * @throws ReplicaException.Busy when no reader became free in time
-     * @throws IOException as the use threw it
+     * @throws ReplicaException.Busy if no reader became free in time
+     * @throws IOException if the action throws it
      */
     <T> T read(Call call, Use<T> use) throws IOException {
         acquire(call.deadline());
@@ -128,10 +130,10 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     }
 
     /**
-     * Lends a reader for longer, on a snapshot that it keeps; {@link #giveBack} has to follow. It is taken away when its
-     * time is over, or when others wait for it for long.
+     * Lends a reader that keeps its snapshot until the caller calls {@link #giveBack}. The pool takes the reader away
+     * when its time is up, or when it has long been idle and others are waiting.
      *
-     * @throws ReplicaException.Busy when no reader became free in time
+     * @throws ReplicaException.Busy if no reader became free in time
      */
     Reader borrow(Call call) {
         acquire(call.deadline());
@@ -150,7 +152,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         }
     }
 
-    /** Whether it was not taken away. */
+    /** Whether the reader is still lent, that is, the pool has not taken it away. */
     synchronized boolean isLent(Reader reader) {
         return busy.contains(reader);
     }
@@ -207,7 +209,9 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         T run(Connection connection) throws SQLException;
     }
 
-    /** @param otherwise when there is no reader, or it fails: to be asked again */
+    /**
+     * @param otherwise returned if no reader is free or the query fails; the caller should then ask again
+     */
     private <T> T readNow(Query<T> query, T otherwise) {
         try {
             return read(Call.ofNode(SOON, SOON), reader -> query.run(reader.connection));
@@ -262,7 +266,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     }
 
     /**
-     * Closes readers whose users are stuck, as their clients don't read what they asked for: others need them, and their
+     * Closes readers that are stuck because their clients don't read the results. Others need these readers, and their
      * snapshots keep the write-ahead log from being reset.
      */
     private void takeAway() {
@@ -286,11 +290,11 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         try {
             reader.close();
         } catch (SQLException ignored) {
-            // It is not used again, whatever it says.
+            // The reader is never used again, so the error doesn't matter.
         }
     }
 
-    /** Reads that run are interrupted; those that come wait, up to their deadlines. */
+    /** Interrupts running reads and closes all connections. New reads wait, up to their deadlines. */
     @Override
     public void suspend() {
         if (!closeAll(SUSPEND_TIMEOUT_SECONDS, "interrupted: the database file is being replaced. Ask again.")) {
@@ -305,7 +309,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         free.release(size);
     }
 
-    /** Interrupts what still runs, and closes all connections. */
+    /** Interrupts running reads and closes all connections. */
     @Override
     public void close() {
         if (!clock.isShutdown()) {
@@ -314,7 +318,10 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         }
     }
 
-    /** Keeps all readers from being lent. False when one was not given back in time, or this thread was interrupted. */
+    /**
+     * Stops lending readers, interrupts the busy ones and closes the connections. Returns false if a reader was not
+     * given back in time, or if this thread was interrupted.
+     */
     private boolean closeAll(int waitSeconds, String reason) {
         int taken = 0;
         try {
@@ -322,7 +329,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
                 synchronized (this) {
                     busy.forEach(reader -> reader.interrupt(reason));
                 }
-                // One by one, as with new reads all the time they are never free at once.
+                // Take the permits one by one: under steady load they are never all free at once.
                 while (taken < size && free.tryAcquire(1, TimeUnit.SECONDS)) {
                     taken++;
                 }

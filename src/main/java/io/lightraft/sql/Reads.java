@@ -26,9 +26,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs reads on this node's own file, once it is as new as their level asks. {@link ReadLevel#WEAK} and {@link
- * ReadLevel#AUTO} are answered locally on the leader, and elsewhere as linearizable ones, since this node has no other way
- * to the leader's file: never weaker than asked. Thread-safe.
+ * Runs reads on this node's own file, once it is as fresh as their level requires. On the leader, {@link
+ * ReadLevel#WEAK} and {@link ReadLevel#AUTO} are answered at once. A follower can't read the leader's file, so it
+ * treats them as linearizable: a read is never weaker than requested. Thread-safe.
  */
 final class Reads {
 
@@ -38,7 +38,9 @@ final class Reads {
     private final Duration work;
     private final QueryLimit limit;
 
-    /** @param work how long a statement may run when its client doesn't say */
+    /**
+     * @param work how long a statement may run if its client sets no limit
+     */
     Reads(
             Replicator<List<StatementResult>> replicator,
             ReaderPool readers,
@@ -66,7 +68,7 @@ final class Reads {
         return readers.limits().settings();
     }
 
-    /** What the session has set, or else what the cluster has. */
+    /** Returns the session's own settings, or the cluster's if it has set none. */
     Settings settings(Session session) {
         return session.settings(settingsOfCluster());
     }
@@ -98,10 +100,10 @@ final class Reads {
     }
 
     /**
-     * What a statement would give, without running it. A file that lags may not have the tables yet, so an error counts
-     * only when it comes again after a linearizable wait.
+     * Returns the result columns of a statement, without running it. A lagging file may not have the tables yet, so an
+     * error counts only if it happens again after a linearizable wait.
      *
-     * @throws SqlFailure when it can't be run
+     * @throws SqlFailure if the statement can't be run
      */
     List<Column> columns(Call call, ParsedStatement statement) throws IOException {
         ReaderPool.Use<List<Column>> describe = reader -> {
@@ -119,10 +121,10 @@ final class Reads {
         }
     }
 
-    /** The statement itself, or refused for what is wrong with it in the schema as this node has it. */
+    /** Checks a statement against this node's schema. Returns it unchanged, or a refused copy with the reason. */
     ParsedStatement checked(Call call, ParsedStatement statement) throws IOException {
         String complaint = limit.complaint(call.session(), statement);
-        // Within a transaction the leader looks at what is written to.
+        // Within a transaction, the leader checks for writes to shadow tables.
         if (complaint == null
                 && !call.session().isInTransaction()
                 && ShadowTables.isSuspect(statement.text().head())) {
@@ -151,7 +153,7 @@ final class Reads {
                 checkFreshness(options.freshness());
                 return;
             }
-            // One that is not ready may have lost the leadership without knowing it, during a pause say.
+            // A leader that is not ready may have been deposed without knowing it, for example during a pause.
             if (status.role() == NodeRole.LEADER && status.ready()) {
                 return;
             }

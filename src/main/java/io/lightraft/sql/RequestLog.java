@@ -20,13 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What clients asked for, as they saw it: how often, how it ended, and how long it took until they had the answer. What
- * takes long has a line in the log, and is among the {@link #slowStatements}. Statements that came together are one
- * request. Thread-safe.
+ * Records clients' requests as the clients saw them: how many there were, how they ended, and how long they took. Slow
+ * requests are logged and added to {@link #slowStatements}. Statements that arrived together count as one request.
+ * Thread-safe.
  */
 public final class RequestLog {
 
-    /** A name of its own, so that it can be sent elsewhere. */
+    /** The logger for slow requests. It has its own name so that it can be routed separately. */
     private static final Logger log = LoggerFactory.getLogger("io.lightraft.slow");
 
     private static final int SHOWN_CHARACTERS = 200;
@@ -34,7 +34,7 @@ public final class RequestLog {
     public enum Purpose {
         READ,
         WRITE,
-        /** What neither reads nor writes: BEGIN, ROLLBACK, settings. */
+        /** Neither a read nor a write: BEGIN, ROLLBACK, settings. */
         OTHER;
 
         private static Purpose of(List<ParsedStatement> statements) {
@@ -56,7 +56,7 @@ public final class RequestLog {
         DONE,
         /** The request is at fault. */
         FAILED,
-        /** Nothing was done, in time or at all; the same may succeed later. */
+        /** Nothing was done, or not in time. The same request may succeed later. */
         REFUSED,
         /** A write may or may not have been done. */
         UNKNOWN;
@@ -89,7 +89,9 @@ public final class RequestLog {
     private final Latencies writes = new Latencies();
     private final SlowStatements slowStatements = new SlowStatements();
 
-    /** @param slow from when on a request is logged; zero for never */
+    /**
+     * @param slow the duration from which a request is logged as slow; zero to log none
+     */
     public RequestLog(Duration slow) {
         slowNanos = slow.isZero() ? Long.MAX_VALUE : slow.toNanos();
         for (Purpose purpose : Purpose.values()) {
@@ -106,7 +108,7 @@ public final class RequestLog {
                 Objects.requireNonNull(durations.get(purpose)).get(outcome));
     }
 
-    /** How long those writes took that were done. */
+    /** How long the successful writes took. */
     public Latencies writes() {
         return writes;
     }
@@ -115,7 +117,7 @@ public final class RequestLog {
         return slowStatements;
     }
 
-    /** How long a request takes that is slow; null when none is. */
+    /** The duration from which a request counts as slow, or null if none ever does. */
     public @Nullable Duration slow() {
         return slowNanos == Long.MAX_VALUE ? null : Duration.ofNanos(slowNanos);
     }
@@ -144,7 +146,7 @@ public final class RequestLog {
         }
     }
 
-    /** Writes a line, without the values of parameters, which are nobody's business. */
+    /** Logs a slow request. Parameter values are left out, as they are private. */
     private void logSlow(Session session, List<ParsedStatement> statements, Outcome outcome, long nanos) {
         String sql = statements.get(0).text().shown();
         String ended = outcome.name().toLowerCase(Locale.ROOT);

@@ -17,12 +17,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one client sees of its own doing: SQLite's per-connection values, carried over the cluster. Confined to one
- * request at a time. Between BEGIN and COMMIT it has a transaction open, and has to be closed when it ends before.
+ * One client's state: the values that SQLite keeps per connection, carried across the cluster. Confined to one request
+ * at a time. Between BEGIN and COMMIT it has an open transaction, so it must be closed if it ends early.
  */
 public final class Session {
 
-    /** Null = what the write before left, whoever made it. */
+    /** The session's last_insert_rowid(). Null means the value that the previous write left, whoever made it. */
     private @Nullable Long lastInsertRowid = 0L;
 
     private long rowsAffected;
@@ -37,29 +37,29 @@ public final class Session {
 
     private @Nullable String keyOfCommit;
 
-    /** The views that the statements at hand have made, or its open transaction. */
+    /** The sizes of the views and tables that the current statements or the open transaction have created. */
     @Nullable
     RelationSizes made;
 
-    /** Ends what runs at the moment; for other threads. */
+    /** Lets other threads cancel the running statement; null if none runs. */
     private volatile @Nullable Runnable canceller;
 
     private Supplier<String> user = () -> "this node";
 
     public Session() {}
 
-    /** @param settings with which it begins, instead of the cluster's own */
+    /** Creates a session that begins with the given settings instead of the cluster's. */
     public Session(Settings settings) {
         this.settings = settings;
         keysByDefault = settings.has(Setting.FOREIGN_KEYS);
     }
 
-    /** Refuses writes as PRAGMA query_only does, but the session can't change it: its user may only read. */
+    /** Sets whether the session's user may only read. It works like PRAGMA query_only, but SQL can't change it. */
     public void forbidWrites(boolean forbidden) {
         readOnly = forbidden;
     }
 
-    /** Sets the limits that its user has. */
+    /** Sets the limits of the session's user. */
     public void limitTo(UserLimits ofUser) {
         limits = ofUser;
     }
@@ -68,7 +68,7 @@ public final class Session {
         return limits;
     }
 
-    /** @param newUser tells, if need be, who uses the session, and from where; for the log */
+    /** Sets who uses the session, and from where. The supplier is called only when the log needs it. */
     public void usedBy(Supplier<String> newUser) {
         user = newUser;
     }
@@ -86,39 +86,41 @@ public final class Session {
         return lastInsertRowid == null ? 0 : lastInsertRowid;
     }
 
-    /** SQLite's changes(): of the last statement that may change rows. */
+    /** SQLite's changes(): how many rows the last INSERT, UPDATE or DELETE changed. */
     public long rowsAffected() {
         return rowsAffected;
     }
 
-    /** How many rows all its statements have changed, without what triggers did. */
+    /** How many rows all of the session's statements have changed, not counting changes by triggers. */
     public long totalRowsAffected() {
         return totalAffected;
     }
 
-    /** What its next command brings along. */
+    /** Returns the values to send with the session's next command. */
     SessionValues values() {
         return new SessionValues(lastInsertRowid, rowsAffected, settings);
     }
 
     /**
-     * Lets the values of the write before go on, whoever made it: its client has no session from one request to the next,
-     * and knows them so from a connection that is shared.
+     * Makes the session inherit last_insert_rowid() from the previous write, whoever made it, unless it has its own.
+     * This is for clients that keep no session between requests, and expect what a shared connection does.
      */
     void inheritRowid() {
         lastInsertRowid = lastInsertRowid() == 0 ? null : lastInsertRowid;
     }
 
-    /** @param ofCluster for what this session has not set */
+    /**
+     * @param ofCluster used if this session has no settings of its own
+     */
     Settings settings(Settings ofCluster) {
         Settings own = settings == null ? ofCluster : settings;
         return readOnly ? own.with(Setting.QUERY_ONLY, true) : own;
     }
 
     /**
-     * Sets what a statement sets, if it does.
+     * Applies the setting that a statement changes, if any.
      *
-     * @param inTransaction where SQLite doesn't listen to foreign_keys
+     * @param inTransaction whether a transaction is open; SQLite ignores foreign_keys then
      */
     void set(ParsedStatement statement, Settings ofCluster, boolean inTransaction) {
         Setting setting = statement.text().setting();
@@ -127,22 +129,26 @@ public final class Session {
         }
         boolean on = statement.text().on();
         Settings before = settings == null ? ofCluster : settings;
-        // Who switches them off and on again only puts back what was.
+        // Switching foreign keys off and on again only restores the default. It doesn't count as asking for them.
         keysByDefault &= !(setting == Setting.FOREIGN_KEYS && on && before.has(setting));
         settings = before.with(setting, on);
     }
 
-    /** Whether foreign keys are on though it has not asked for them. */
+    /** Whether foreign keys are on although the session has not asked for them. */
     boolean hasKeysByDefault() {
         return keysByDefault && settings != null && settings.has(Setting.FOREIGN_KEYS);
     }
 
-    /** @param key by which its next COMMIT is known when it comes again, to whichever node and session; null for none */
+    /**
+     * Sets the idempotency key of the session's next COMMIT.
+     *
+     * @param key identifies the COMMIT if it is sent again, to any node and session; null for none
+     */
     public void commitOnce(@Nullable String key) {
         keyOfCommit = key;
     }
 
-    /** The key of the COMMIT that is about to run; null for none. */
+    /** Returns and clears the key of the COMMIT that is about to run; null if there is none. */
     @Nullable
     IdempotencyKey takeKey() {
         String key = keyOfCommit;
@@ -154,17 +160,21 @@ public final class Session {
         }
     }
 
-    /** Whether BEGIN was the last word, not COMMIT or ROLLBACK. */
+    /** Whether the session has begun a transaction and not yet ended it with COMMIT or ROLLBACK. */
     public boolean isInTransaction() {
         return transaction != null;
     }
 
-    /** @param newCanceller ends what runs now, called by any thread; null when nothing runs any more */
+    /**
+     * Sets how to cancel the running statement.
+     *
+     * @param newCanceller may be called by any thread; null once nothing runs
+     */
     public void runs(@Nullable Runnable newCanceller) {
         canceller = newCanceller;
     }
 
-    /** Ends what runs at the moment, if anything does, as the client is gone. Any thread. */
+    /** Cancels the running statement, if any, because the client is gone. May be called by any thread. */
     public void cancel() {
         Runnable running = canceller;
         if (running != null) {
@@ -172,12 +182,12 @@ public final class Session {
         }
     }
 
-    /** Hands on what came whole, and keeps what is the session's. */
+    /** Passes a complete result on to a sink, and updates the session's row counts and last rowid from it. */
     void deliver(ParsedStatement statement, StatementResult result, ResultSink sink) throws IOException {
         if (result instanceof StatementResult.Failed failed) {
             int primary = failed.code() & 0xFF;
             if (failed.code() > 0 && (primary == SqlErrors.CONSTRAINT || primary == SqlErrors.MISMATCH)) {
-                rowsAffected = 0; // as in SQLite; one that never ran leaves the count
+                rowsAffected = 0; // as in SQLite; a statement that never ran leaves the count alone
             }
             sink.failed(failed.code(), failed.message());
         } else if (statement.kind() == Kind.NOTHING
@@ -206,7 +216,9 @@ public final class Session {
         }
     }
 
-    /** A transaction of its own has ended, and with it what was set for one. */
+    /**
+     * Called when one of the session's transactions has ended. Resets defer_foreign_keys, which lasts only that long.
+     */
     void wrote() {
         Settings own = settings;
         if (own != null && own.has(Setting.DEFER_FOREIGN_KEYS)) {

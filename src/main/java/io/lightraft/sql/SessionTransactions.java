@@ -20,7 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What BEGIN, COMMIT and the like do in a session, and the statements between them. Thread-safe. */
+/** Runs a session's BEGIN, COMMIT and similar statements, and the statements between them. Thread-safe. */
 final class SessionTransactions {
 
     private static final String ROLLED_BACK = "the transaction was rolled back: ";
@@ -71,7 +71,7 @@ final class SessionTransactions {
                     open.savepoints.follow(control);
                     answers.nothing(); // the leader hears of it with its first statement
                 } else {
-                    open.failure = "it could not begin"; // until it has
+                    open.failure = "it could not begin"; // cleared once it has begun
                     send(call, open, step, answers);
                 }
             }
@@ -80,7 +80,7 @@ final class SessionTransactions {
                 if (key == null) {
                     answers.failed(SqlErrors.ERROR, "cannot commit - no transaction is active");
                 } else {
-                    answer(client.settle(key, call.deadline()), answers); // it came before, to a session that is lost
+                    answer(client.settle(key, call.deadline()), answers); // first sent in a session that is now lost
                 }
             }
             case ROLLBACK -> answers.failed(SqlErrors.ERROR, "cannot rollback - no transaction is active");
@@ -88,7 +88,7 @@ final class SessionTransactions {
         }
     }
 
-    /** Runs statements of the open transaction, up to the first by which it ends; the others get no answer. */
+    /** Runs statements of the open transaction, up to the first that ends it. The rest get no answer. */
     void within(Call call, Step step, AnswerCounter answers) throws IOException {
         OpenTransaction open = call.session().transaction;
         if (open == null) {
@@ -137,7 +137,7 @@ final class SessionTransactions {
                 session.deliver(statement, new Failed(failed.code(), failed.message() + AND_OVER), answers);
                 return;
             } else if (begins) {
-                close(session); // SQLite doesn't understand it, or it came too late, so nothing was meant to begin
+                close(session); // SQLite rejected the opening statement, or it came too late: nothing has begun
             }
             session.deliver(statement, results.get(i), answers);
         }
@@ -172,9 +172,9 @@ final class SessionTransactions {
     }
 
     /**
-     * Why a COMMIT was refused, null if it was not.
+     * Returns why a COMMIT was refused, or null if it succeeded.
      *
-     * @throws ReplicaException.OutcomeUnknown when that can't be known
+     * @throws ReplicaException.OutcomeUnknown if the outcome can't be known
      */
     static @Nullable Failed refusal(TransactionReply reply) {
         return switch (reply.status()) {
@@ -192,8 +192,8 @@ final class SessionTransactions {
     }
 
     /**
-     * Runs statements as a transaction on the leader, as if they were typed between BEGIN and COMMIT. One that is lost
-     * was not done, to a client that knows of no transaction; a session hears that its own was rolled back.
+     * Runs statements as one transaction on the leader, as if they were typed between BEGIN and COMMIT. If that
+     * transaction is lost, the caller gets {@link ReplicaException.Busy}: nothing was done.
      */
     List<StatementResult> runWhole(Call call, Step step) {
         Session session = call.session();
@@ -222,10 +222,10 @@ final class SessionTransactions {
             boolean allDone = results.stream().noneMatch(Failed.class::isInstance);
             if (mode != Mode.ATOMIC && reply.status() == Status.ENDED) {
                 return Collections.nCopies(
-                        step.statements().size(), results.get(results.size() - 1)); // the failure took all with it
+                        step.statements().size(), results.get(results.size() - 1)); // the failure undid all of them
             }
             if (reply.status() == Status.ENDED || mode == Mode.ATOMIC && !allDone) {
-                return results; // and nothing of it stays
+                return results; // and everything is rolled back
             }
             Failed refusal = refusal(transaction.commit(key, call.deadline(), call.work()));
             if (refusal != null && SqlErrors.isOfLightraft(refusal.code())) {
@@ -238,7 +238,7 @@ final class SessionTransactions {
         }
     }
 
-    /** Ends the session's transaction, if it has one, without an answer. */
+    /** Rolls back the session's transaction, if it has one, without sending an answer. */
     void close(Session session) {
         OpenTransaction open = session.transaction;
         if (open != null) {

@@ -11,27 +11,24 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * SQL for the servers. Blocks the calling thread until the request is done. Errors of statements go to the sink; what
- * concerns the request as a whole (no quorum, busy, outcome unknown) is thrown as {@link
- * io.lightraft.node.api.ReplicaException} before the sink was called for the statement concerned.
+ * The interface through which the servers run SQL. Calls block until the request is done. Errors of statements go to
+ * the sink. Errors of the whole request (no quorum, busy, outcome unknown) are thrown as {@link
+ * io.lightraft.node.api.ReplicaException}, before the sink is called for the affected statement.
  */
 public interface SqlEngine {
 
-    /**
-     * Runs one statement, whatever it is: one that writes goes through the log, one that reads is answered here, at the
-     * given level.
-     */
+    /** Runs one statement of any kind. A write goes through the log; a read is answered here, at the given level. */
     void run(Session session, Statement statement, ReadOptions options, ResultSink sink) throws IOException;
 
     /**
-     * Runs statements one after the other, each as if it was given alone once the one before was answered; those that may
-     * are sent together, which no answer shows. What is thrown is about the next one.
+     * Runs statements in order, each as if it was sent alone after the previous one was answered. Where possible they
+     * are sent together, but the answers don't show it. An exception refers to the first unanswered statement.
      *
-     * <p>Ends early, behind a failure with others left in its line, and always behind one that is {@linkplain
-     * SqlErrors#isOfLightraft not SQLite's}, or by which an open transaction has ended: what comes next may not be meant
-     * to run then. At least one is answered.
+     * <p>Stops early after a failure if its line has more statements, if it is {@linkplain SqlErrors#isOfLightraft not
+     * SQLite's}, or if it ended an open transaction: the client may not want the rest to run then. At least one
+     * statement is answered.
      *
-     * @param lines none of them empty
+     * @param lines the statements of each input line; no line is empty
      */
     default void runLines(Session session, List<List<ParsedStatement>> lines, ReadOptions options, ResultSink sink)
             throws IOException {
@@ -39,23 +36,24 @@ public interface SqlEngine {
     }
 
     /**
-     * Tells what one statement would give, without running it; within the session's transaction if one is open.
+     * Describes one statement without running it, within the session's transaction if one is open.
      *
-     * @throws io.lightraft.sql.api.SqlFailure when it can't be run
+     * @throws io.lightraft.sql.api.SqlFailure if the statement can't be run
      */
     Description describe(Session session, Statement statement, ReadOptions options) throws IOException;
 
-    /** Rolls back what a session has open. To be called when it is not used any more, too. */
+    /** Rolls back the session's open transaction, if any. Must also be called when a session is no longer used. */
     default void close(Session session) {}
 
     /**
-     * Runs statements as one entry of the log. Where one of them can't be part of it, as its answer is one node's (a
-     * query plan, say), and there is no idempotency key, they are a transaction or run one by one, as asked.
+     * Runs statements as one log entry. Some statements can't be part of an entry because their answer differs from
+     * node to node, such as a query plan. Without an idempotency key, the statements then run as a transaction or one
+     * by one, as the options say.
      *
-     * @throws KeyReusedException when the idempotency key came before with other statements, and nothing was done
+     * @throws KeyReusedException if the idempotency key was used before with other statements; nothing was done
      */
     void execute(Session session, List<Statement> statements, WriteOptions options, ResultSink sink) throws IOException;
 
-    /** Runs statements that only read, all in one snapshot; one that would write fails. */
+    /** Runs read-only statements, all in one snapshot. A statement that would write fails. */
     void query(Session session, List<Statement> statements, ReadOptions options, ResultSink sink) throws IOException;
 }

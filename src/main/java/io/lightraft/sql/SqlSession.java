@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SQL for Java, as one client sees it, at any node: statements that stand alone, and transactions, with the same meaning
- * as what is typed into nc.
+ * A Java API for one client's SQL session, on any node. It runs single statements and transactions, which mean the same
+ * as when they are typed into nc.
  *
  * <pre>{@code
  * try (SqlSession sql = new SqlSession(engine, ReadOptions.DEFAULT)) {
@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Values that come back are Long, Double, String, byte[] or null; those given may also be of Java's smaller numbers,
- * or Boolean (1 and 0). Each call blocks, for the options' timeout at the longest. Every call may throw {@link
- * SqlFailure}, when the statement failed, or a {@link io.lightraft.node.api.ReplicaException}, whose kind says whether the
- * statement was done: {@code NoLeader}, {@code Busy} (not done; try again), {@code OutcomeUnknown} (look), {@code
+ * <p>Returned values are Long, Double, String, byte[] or null. Parameters may also be Java's smaller number types, or
+ * Boolean (1 and 0). Each call blocks, at most for the options' timeout. Any call may throw {@link SqlFailure} if the
+ * statement failed, or a {@link io.lightraft.node.api.ReplicaException} whose type says whether the statement was done:
+ * {@code NoLeader}, {@code Busy} (not done; try again), {@code OutcomeUnknown} (check before repeating it), {@code
  * Rejected}, {@code Stopped}. Used by one thread at a time.
  */
 public final class SqlSession implements AutoCloseable {
@@ -38,7 +38,11 @@ public final class SqlSession implements AutoCloseable {
     private final Session session = new Session();
     private ReadOptions options;
 
-    /** @param options how fresh reads outside of transactions are, and how long a call may take */
+    /**
+     * Opens a session.
+     *
+     * @param options how fresh reads outside of transactions are, and how long a call may take
+     */
     public SqlSession(SqlEngine engine, ReadOptions options) {
         this.engine = engine;
         this.options = options;
@@ -50,28 +54,28 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * Opens a transaction. Its reads see one snapshot, taken by the first of them, and what it wrote itself. Its first
-     * write waits for others' transactions that write; {@link SqlFailure} with code 517 says that its snapshot has become
-     * stale: roll it back, and begin again, or {@code run("BEGIN IMMEDIATE")}.
+     * Opens a transaction. Its reads see one snapshot, taken by the first of them, plus its own writes. Its first write
+     * waits for other writing transactions. A {@link SqlFailure} with code 517 means that the snapshot has become
+     * stale: roll back and begin again, or use {@code run("BEGIN IMMEDIATE")}.
      */
     public void begin() {
         run("BEGIN");
     }
 
     /**
-     * Makes all of the transaction last, or none of it. However it ends, the transaction is over. Where it throws {@link
-     * SqlFailure}, nothing of it was done; only {@code OutcomeUnknown} leaves that open.
+     * Commits the transaction, which is over afterwards whatever the result. After a {@link SqlFailure} none of it was
+     * done. Only {@code OutcomeUnknown} leaves the result open.
      */
     public void commit() {
         run("COMMIT");
     }
 
-    /** Ends the transaction; nothing of it stays. */
+    /** Rolls the transaction back. */
     public void rollback() {
         run("ROLLBACK");
     }
 
-    /** Whether {@link #begin} was the last word. Also true of a transaction that has failed and waits for its end. */
+    /** Whether a transaction is open. That includes one that has failed and still awaits its rollback or commit. */
     public boolean isInTransaction() {
         return session.isInTransaction();
     }
@@ -79,7 +83,7 @@ public final class SqlSession implements AutoCloseable {
     /**
      * Runs one statement, reading or writing, within the transaction if one is open.
      *
-     * @param values of its parameters, in their order
+     * @param values the parameter values, in order
      * @throws IllegalArgumentException for a value of a type that SQLite doesn't have, before anything was done
      * @return {@link StatementResult.Changed} or {@link StatementResult.Rows}, with all rows in memory
      */
@@ -91,7 +95,7 @@ public final class SqlSession implements AutoCloseable {
         return run(new Statement(sql, ofSqlite, Map.of()));
     }
 
-    /** As {@link #run(String, Object...)}, also with named parameters. */
+    /** Runs one statement like {@link #run(String, Object...)}, but also supports named parameters. */
     public StatementResult run(Statement statement) {
         Collector collector = new Collector(session);
         try {
@@ -103,13 +107,13 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * Runs statements as one entry of the log, which also is how a write gets an idempotency key. Not within a
+     * Runs statements as one log entry. This is also the way to give a write an idempotency key. Not allowed within a
      * transaction.
      *
-     * @return one result per statement that was run; a failure is a result here, as others may have been done. Of an
-     *     atomic write it is the last one, and nothing was done
-     * @throws KeyReusedException when the key came before with other statements, and nothing was done
-     * @throws IllegalStateException when a transaction is open
+     * @return one result per statement that was run. A failure is returned, not thrown, as other statements may have
+     *     succeeded. In an atomic write a failure is the last result, and nothing was done
+     * @throws KeyReusedException if the key was used before with other statements; nothing was done
+     * @throws IllegalStateException if a transaction is open
      */
     public List<StatementResult> execute(List<Statement> statements, WriteOptions write) {
         if (session.isInTransaction()) {
@@ -125,12 +129,12 @@ public final class SqlSession implements AutoCloseable {
         return collector.results();
     }
 
-    /** The rows of a query. */
+    /** Runs a query and returns its rows. */
     public List<List<@Nullable Object>> rows(String sql, @Nullable Object... values) {
         return run(sql, values) instanceof StatementResult.Rows rows ? rows.rows() : List.of();
     }
 
-    /** Rolls back what is open. */
+    /** Rolls back the open transaction, if any. */
     @Override
     public void close() {
         engine.close(session);

@@ -20,18 +20,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which statements of a client run together, and how. It is told a step at a time, as each depends on what became
- * of those before:
+ * Decides which statements of a client run together, and how. It yields one step at a time, as each step depends on
+ * how the earlier ones ended:
  *
  * <pre>
  * ENTRY        INSERT, UPDATE, …                  an entry of the log
- *              BEGIN, INSERT, SELECT, …, COMMIT   the same, where the first failure ends it all
- * SNAPSHOT     BEGIN, SELECT, …, COMMIT           read here, as of one moment
- * TRANSACTION  INSERT, SELECT, … behind a BEGIN   a request to the leader, where the transaction runs
+ *              BEGIN, INSERT, SELECT, …, COMMIT   an entry too, which the first failure undoes
+ * SNAPSHOT     BEGIN, SELECT, …, COMMIT           read on this node, in one snapshot
+ * TRANSACTION  INSERT, SELECT, … after a BEGIN    a request to the leader, where the transaction runs
  * ALONE        anything else
  * </pre>
  *
- * Each statement is answered as if it was given alone once the one before was answered.
+ * Each statement is answered as if it was sent alone, after the previous one was answered.
  */
 final class StatementPlan {
 
@@ -45,8 +45,10 @@ final class StatementPlan {
     }
 
     /**
-     * @param mode what the failure of one means for the others
-     * @param key by which a write is known when it comes again; null for none
+     * Statements that run together.
+     *
+     * @param mode what the failure of one statement means for the others
+     * @param key identifies the write if it is sent again; null for none
      */
     record Step(
             How how,
@@ -58,47 +60,47 @@ final class StatementPlan {
             this(how, mode, statements, null);
         }
 
-        /** Whether it goes from BEGIN to COMMIT. */
+        /** Whether the step is a whole transaction, from BEGIN to COMMIT. */
         boolean isWholeTransaction() {
             return mode == Mode.ATOMIC && statements.get(0).control().isBegin();
         }
 
-        /** A part of it, in the same way. */
+        /** Returns a step for a range of these statements, to be run the same way. */
         Step part(int begin, int end) {
             return new Step(how, mode, statements.subList(begin, end), key);
         }
     }
 
-    /** The session, and the schema, as they are before a step. */
+    /** The state of the session and the schema before a step. */
     interface Situation {
 
         boolean isInTransaction();
 
         boolean mayWrite();
 
-        /** The statement itself, or refused for what is wrong with it in the schema. */
+        /** Checks a statement against the schema. Returns it unchanged, or a refused copy with the reason. */
         ParsedStatement checked(ParsedStatement statement) throws IOException;
 
-        /** Whether a write goes with no others, as it would in a transaction. */
+        /** Whether a write needs a log entry to itself. Never true within a transaction. */
         boolean isEntryOfItsOwn(ParsedStatement statement);
     }
 
     private final List<ParsedStatement> statements = new ArrayList<>();
-    /** Which are the last of their line. A failure leaves out what is behind it on its line. */
+    /** Marks the last statement of each line. A failure skips the rest of its line. */
     private final BitSet lines = new BitSet();
 
-    /** Which are the last of a client's string. */
+    /** Marks the last statement of each SQL string that the client sent. */
     private final BitSet strings;
 
-    /** How all of them run, where that is known from the start. Settings run alone before a write nevertheless. */
+    /** How all statements run, if that is known from the start. Settings before a write still run alone. */
     private @Nullable How whole;
 
-    /** Whether nothing follows that belongs to it. */
+    /** Whether the plan has the client's whole request, so that no related statements can follow. */
     private boolean comesWhole;
 
     private Mode mode = Mode.EACH;
     private @Nullable IdempotencyKey key;
-    /** How many writes settings have divided the request into so far. Each has a key of its own. */
+    /** How many separate writes the request's settings have split it into so far. Each write has its own key. */
     private int writes;
 
     private StatementPlan(List<List<ParsedStatement>> given) {
@@ -110,9 +112,9 @@ final class StatementPlan {
     }
 
     /**
-     * Plans what comes to a session, where more may follow.
+     * Plans the lines that a session has received so far. More may follow.
      *
-     * @param lines none of them empty
+     * @param lines the statements of each line; no line is empty
      */
     static StatementPlan ofSession(List<List<ParsedStatement>> lines) {
         StatementPlan plan = new StatementPlan(lines);
@@ -120,12 +122,12 @@ final class StatementPlan {
         return plan;
     }
 
-    /** Plans a text with some statements. */
+    /** Plans the statements of one SQL string. */
     static StatementPlan ofString(List<ParsedStatement> string) {
         return new StatementPlan(List.of(string));
     }
 
-    /** Plans what is to be read as of one moment. */
+    /** Plans statements that are all read in one snapshot. */
     static StatementPlan ofQuery(List<List<ParsedStatement>> strings) {
         StatementPlan plan = new StatementPlan(strings);
         plan.whole = How.SNAPSHOT;
@@ -133,12 +135,12 @@ final class StatementPlan {
     }
 
     /**
-     * Plans a request that comes with all its statements at once. It is one write if it can be.
+     * Plans a request whose statements all arrive at once. It becomes one write if possible.
      *
-     * @param strings none of them empty
-     * @param atomic whether it has to be one write, which the first failure undoes
-     * @param key by which it is known when it comes again, for which it has to be one write, too; null for none
-     * @throws ReplicaException.Rejected when it can't be one write with its key
+     * @param strings the statements of each SQL string; no string is empty
+     * @param atomic whether the request must be one write, which the first failure undoes
+     * @param key identifies the request if it is sent again, and also requires one write; null for none
+     * @throws ReplicaException.Rejected if the request has a key but can't be one write
      */
     static StatementPlan ofRequest(
             List<List<ParsedStatement>> strings, boolean atomic, @Nullable IdempotencyKey key, Situation now)
@@ -191,7 +193,7 @@ final class StatementPlan {
         return checked;
     }
 
-    /** The first that can't be in a request that has to be one write, with the reason; null if all can. */
+    /** Returns the first statement that keeps the request from being one write, as a refused one; null if none does. */
     private static @Nullable ParsedStatement misfit(List<ParsedStatement> statements, boolean atomic) {
         boolean queryOnly = false;
         for (ParsedStatement statement : statements) {
@@ -216,7 +218,7 @@ final class StatementPlan {
         return null;
     }
 
-    /** Makes a line of each transaction that has a string for each of its statements. */
+    /** Joins the statements of a transaction into one line, if each was sent as a separate string. */
     private void joinTransactions() {
         int begin = -1;
         for (int i = 0; i < size(); i++) {
@@ -237,12 +239,12 @@ final class StatementPlan {
         return statements;
     }
 
-    /** Whether it is done, or not, as a whole. */
+    /** Whether the whole plan is meant to run as one write or in one snapshot, rather than string by string. */
     boolean isWhole() {
         return whole != null;
     }
 
-    /** Whether it is a string by itself. */
+    /** Whether the statement is the only one in its string. */
     private boolean isString(int statement) {
         return strings.get(statement) && (statement == 0 || strings.get(statement - 1));
     }
@@ -251,35 +253,42 @@ final class StatementPlan {
         return statements.get(statement).kind() == Kind.SETTING;
     }
 
-    /** Whether a statement's answer is that of its string. */
+    /** Whether the statement is the last of its string, so that its answer stands for the string. */
     boolean answersString(int statement) {
         return strings.get(statement);
     }
 
-    /** The place behind the last statement of the same string. */
+    /** The index after the last statement of the same string. */
     int endOfString(int statement) {
         return strings.nextSetBit(statement) + 1;
     }
 
-    /** The place behind the last statement of the same line. */
+    /** The index after the last statement of the same line. */
     int endOfLine(int statement) {
         return lines.nextSetBit(statement) + 1;
     }
 
-    /** Whether what comes behind its string was meant to be in the same transaction, or is to be left out as well. */
+    /**
+     * Whether the strings after this statement's string were meant for the same transaction. If so, a failure must skip
+     * them too.
+     */
     boolean isMeantForTransaction(int statement) {
         int begin = lines.previousSetBit(statement - 1) + 1;
         return endOfString(begin) < endOfLine(begin) || leavesTransactionOpen(endOfLine(begin));
     }
 
-    /** Whether a transaction begins before a statement, and doesn't end there. */
+    /** Whether the statements before index {@code end} leave a transaction open. */
     boolean leavesTransactionOpen(int end) {
         Savepoints<@Nullable Void> open = new Savepoints<>();
         statements.subList(0, end).forEach(statement -> open.follow(statement.control()));
         return !open.isEmpty();
     }
 
-    /** @param at how many have been answered */
+    /**
+     * Returns the next step. Each depends on how the earlier ones ended.
+     *
+     * @param at how many statements have been answered
+     */
     Step next(int at, Situation now) throws IOException {
         if (whole == How.SNAPSHOT) {
             return new Step(whole, mode, checked(statements, now));
@@ -299,7 +308,7 @@ final class StatementPlan {
                 && !strings.get(at)
                 && line.stream().anyMatch(statement -> statement.kind() == Kind.TEMPORARY)
                 && checked(line, now).stream().allMatch(ParsedStatement::fitsEntry)) {
-            return new Step(How.ENTRY, Mode.UNTIL_FAILURE, line); // what it makes lasts as long
+            return new Step(How.ENTRY, Mode.UNTIL_FAILURE, line); // its temporary objects last as long as the entry
         }
         Step together = statements.get(at).kind() == Kind.TEMPORARY
                 ? withTemporary(at, now)
@@ -308,8 +317,9 @@ final class StatementPlan {
     }
 
     /**
-     * A temporary object, which lasts as long as its entry, with all up to the last statement that names it. So a string may
-     * have settings before and behind, as migrations have that keep rows in a temporary table.
+     * Returns one entry from the creation of a temporary object to the last statement that names it, or null if that is
+     * not possible. The object lasts only as long as its entry. A string may have settings before and after this range,
+     * as migrations do that keep rows in a temporary table.
      */
     private @Nullable Step withTemporary(int at, Situation now) throws IOException {
         boolean single = isString(at);
@@ -320,7 +330,7 @@ final class StatementPlan {
             SqlText text = statements.get(i).text();
             if (text.kind() == Kind.TEMPORARY) {
                 temporary.add(String.valueOf(text.head().table()));
-                end = text.head().word().equals("TRIGGER") ? limit : end; // nobody names it
+                end = text.head().word().equals("TRIGGER") ? limit : end; // a trigger fires without being named
             }
             boolean names = SqlLexer.tokens(text.sql()).stream().anyMatch(token -> temporary.contains(token.text()));
             end = names ? Math.max(end, i + 1) : end;
@@ -333,7 +343,10 @@ final class StatementPlan {
                 : null;
     }
 
-    /** The place behind the last of the neighbours that are a string each; what comes to a session has none that it can rely on. */
+    /**
+     * The index after the run of single-statement strings that starts here. The run is empty unless the request arrived
+     * at once, because a session can't rely on which lines arrive together.
+     */
     private int endOfSingles(int at) {
         int end = at;
         while (comesWhole && end < size() && isString(end)) {
@@ -356,7 +369,10 @@ final class StatementPlan {
         return null;
     }
 
-    /** The next one, and what goes with it: others of its line, or of lines with one each. */
+    /**
+     * Returns a step with the next statement and those that can run with it: the rest of its line, or further lines of
+     * one statement each.
+     */
     private Step neighbours(int at, Situation now) throws IOException {
         ParsedStatement first = now.checked(statements.get(at));
         Step alone = new Step(How.ALONE, Mode.EACH, List.of(first));

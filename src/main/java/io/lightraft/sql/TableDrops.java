@@ -11,13 +11,13 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * DROP TABLE in a session whose foreign keys are on without its asking, as libSQL's clients begin. Migrations know SQLite,
- * where they are off until somebody asks, and drop a table that they have copied; with keys on, the rows of all tables that
- * refer to it would go as well. So it leaves other tables alone:
+ * Keeps DROP TABLE from cascading in a session that has foreign keys on without asking, as libSQL's clients do.
+ * Migrations expect SQLite's default, which is off, and drop a table after copying it. With foreign keys on, that would
+ * also delete the rows that refer to it. So the DROP is sent in a way that leaves other tables alone:
  *
  * <pre>
- * by itself            an entry of its own, with keys off
- * in a transaction     behind a PRAGMA foreign_keys = 0, which says just that there, and has no answer
+ * by itself            as its own entry, with foreign keys off
+ * in a transaction     after a PRAGMA foreign_keys = 0, which has only this effect there, and whose answer is hidden
  * </pre>
  *
  * Thread-safe.
@@ -25,34 +25,36 @@ import java.util.function.Supplier;
 final class TableDrops {
 
     private static final Statement ALONE = Statement.of("PRAGMA foreign_keys = 0");
-    /** It has to have the right to write before the other one takes the snapshot. */
+    /** Takes the write lock first. Otherwise the PRAGMA would take the snapshot before the transaction may write. */
     private static final Statement BEGIN = Statement.of("BEGIN IMMEDIATE");
 
     private final Supplier<Settings> ofCluster;
 
-    /** @param ofCluster with which sessions begin */
+    /**
+     * @param ofCluster supplies the settings that sessions begin with
+     */
     TableDrops(Supplier<Settings> ofCluster) {
         this.ofCluster = ofCluster;
     }
 
     /**
-     * Statements on their way to the log, or to a transaction.
+     * Statements on their way to the log or to a transaction, including any that were added before a DROP TABLE.
      *
-     * @param added how many of them the client doesn't know
-     * @param logged how many of these get into the log, the last ones
-     * @param at where these stand
+     * @param added how many statements were added, which the client doesn't know about
+     * @param logged how many of the added statements, the last ones, get into the log
+     * @param at the index of the first added statement
      */
     record Outgoing(List<Statement> statements, SessionValues values, int at, int added, int logged) {
 
         /**
-         * The results of the client's own statements, without those that were added. Where one of these is the last, its
-         * failure is that of the statement behind it.
+         * Returns the results of the client's own statements, without those of the added ones. If the results end with
+         * the failure of an added statement, it is reported for the client's next statement.
          */
         List<StatementResult> answers(List<StatementResult> results) {
             return without(results, added);
         }
 
-        /** The same of the results that the log has. */
+        /** Like {@link #answers}, but for the results that the log has. */
         List<StatementResult> answersOfLog(List<StatementResult> results) {
             return without(results, logged);
         }
@@ -67,7 +69,7 @@ final class TableDrops {
         }
     }
 
-    /** Whether a statement has to be sent by itself where no transaction is open. */
+    /** Whether a statement is a DROP TABLE that must ignore foreign keys. Outside a transaction it is sent alone. */
     boolean isSpecial(Session session, ParsedStatement statement) {
         return session.hasKeysByDefault()
                 && statement.dropsTable()
@@ -92,7 +94,7 @@ final class TableDrops {
         return outgoing(session, parsed, ParsedStatement::forSqlite, List.of(BEGIN, ALONE));
     }
 
-    /** The same for a transaction all of whose results are kept in the log. */
+    /** Like {@link #toTransaction}, but for a transaction whose results are all kept in the log. */
     Outgoing toKeptTransaction(Session session, List<ParsedStatement> parsed) {
         return outgoing(session, parsed, ParsedStatement::forEntry, List.of(BEGIN, ALONE));
     }
@@ -113,7 +115,7 @@ final class TableDrops {
                 statements.addAll(beforeDrop);
             }
             Setting setting = each.text().setting();
-            if (setting != null && setting != Setting.FOREIGN_KEYS) { // which can't be set there
+            if (setting != null && setting != Setting.FOREIGN_KEYS) { // it can't be set within a transaction
                 settings = settings.with(setting, each.text().on());
             }
             statements.add(statement.apply(each, settings));

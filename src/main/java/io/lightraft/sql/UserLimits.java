@@ -5,27 +5,31 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What one user may take of this node; zero for as much as anybody. Thread-safe.
+ * One user's limits on this node. Zero means that the user has no special limit. Thread-safe.
  *
  * @param workMs how long a statement may run
- * @param statements at once, in all sessions
- * @param running those of the user that run now
+ * @param statements how many statements may run at once, in all sessions together
+ * @param running how many of the user's statements are running now
  */
 public record UserLimits(String user, int workMs, int statements, AtomicInteger running) {
 
     public static final UserLimits NONE = new UserLimits("", 0, 0, new AtomicInteger());
 
-    /** @param usual what others have */
+    /** Returns how long a statement may run: the usual time, or the user's limit if that is shorter. */
     Duration work(Duration usual) {
         return workMs == 0 || usual.toMillis() < workMs ? usual : Duration.ofMillis(workMs);
     }
 
-    /** Completes the words for a statement that ran for too long. */
+    /** Adds the user's time limit, if there is one, to a timeout message. */
     String explain(String timedOut) {
         return workMs == 0 ? timedOut : timedOut + "; " + user + " has " + workMs + " ms for a statement (workMs)";
     }
 
-    /** @throws ReplicaException.Busy when as many run as may; else {@link #end} has to follow */
+    /**
+     * Counts a statement as running. {@link #end} must follow, unless this throws.
+     *
+     * @throws ReplicaException.Busy if the user already runs as many statements as allowed
+     */
     void begin() {
         if (statements > 0 && running.incrementAndGet() > statements) {
             end();

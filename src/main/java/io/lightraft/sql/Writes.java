@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs statements that write, as one entry of the log. What is too heavy for that is run first as a transaction on the
- * leader, where it can be interrupted; what can't be one entry for another reason goes the same way. Thread-safe.
+ * Runs writes as one log entry. A write that is too heavy for that runs first as a transaction on the leader, where it
+ * can be interrupted. So does a write that can't be one entry for another reason. Thread-safe.
  */
 final class Writes {
 
@@ -45,7 +45,9 @@ final class Writes {
         this.limit = limit;
     }
 
-    /** @throws KeyReusedException when the key came before with other statements, and nothing was done */
+    /**
+     * @throws KeyReusedException if the key was used before with other statements; nothing was done
+     */
     void write(Call call, Step step, AnswerCounter answers) throws IOException {
         List<StatementResult> results = results(call, step);
         boolean again = undidAll(results)
@@ -55,7 +57,7 @@ final class Writes {
         int begin = answers.next();
         int next = 0;
         do {
-            if (again) { // For the deferred key that one broke, say. But each is to stand on its own.
+            if (again) { // One failure undid all, a deferred foreign key say. But each must stand alone.
                 write(call, step.part(next, next + 1), answers);
             } else {
                 ParsedStatement statement = step.statements().get(next);
@@ -69,7 +71,7 @@ final class Writes {
         call.session().wrote();
     }
 
-    /** One for each statement that was run; the very same for all when one failure has undone them. */
+    /** Returns one result per statement that ran. If one failure undid them all, each result is that same object. */
     private List<StatementResult> results(Call call, Step step) throws IOException {
         List<StatementResult> results = entryOrTransaction(call, step);
         int code = results.size() == 1 && results.get(0) instanceof Failed failed ? failed.code() : 0;
@@ -99,7 +101,7 @@ final class Writes {
                 : outgoing.answers(results);
     }
 
-    /** Runs them on the leader first, unless a request with their key came before. */
+    /** Runs the statements on the leader first, unless a request with the same key came before. */
     private List<StatementResult> transaction(Call call, Step step) throws IOException {
         IdempotencyKey key = step.key();
         List<StatementResult> known = key == null ? null : known(call, step, key);
@@ -114,7 +116,10 @@ final class Writes {
                 .orElse(null);
     }
 
-    /** Whether one failure stands for all, the very same and not an equal one. Behind a timeout it would only last. */
+    /**
+     * Whether one failure undid all statements: each result is the same object, not just an equal one. Timeouts don't
+     * count, as running the statements again would only take longer.
+     */
     private static boolean undidAll(List<StatementResult> results) {
         return results.size() > 1
                 && results.get(0) instanceof Failed failure

@@ -1,15 +1,15 @@
 /**
- * SQL on a replica: sessions, reads, writes and transactions, for whoever serves users.
+ * SQL on a replica: sessions, reads, writes and transactions, for the servers that users connect to.
  *
  * <pre>
  *   text ─► ParsedStatement ─► Database ───────────┬─► Writes ─► the log
- *           read once          StatementPlan says  ├─► Reads ─► this node's file
+ *           parsed once        StatementPlan says  ├─► Reads ─► this node's file
  *                              what goes together  └─► SessionTransactions ─► the leader
  * </pre>
  *
  * <ul>
- * <li><b>VACUUM is accepted and does nothing.</b> It stands in dumps and migrations, and nothing relies on it:
- *     the content stays as it is. A file is made small by an admin call to its node, as that changes a file, not
+ * <li><b>VACUUM is accepted and does nothing.</b> It appears in dumps and migrations, but nothing relies on it,
+ *     as it leaves the content unchanged. To shrink a file, make an admin call to its node: that changes one file, not
  *     the data.
  * </ul>
  */

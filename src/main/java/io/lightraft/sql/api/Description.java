@@ -4,9 +4,9 @@ import io.lightraft.sql.command.Column;
 import java.util.List;
 
 /**
- * What is known of a statement without running it.
+ * What is known about a statement without running it.
  *
- * @param parameters by their numbers, as they are written: {@code :name}, {@code ?3}, or {@code ?} for one without a name
- * @param columns of its rows; empty when it gives none
+ * @param parameters in order of their numbers, as written: {@code :name}, {@code ?3}, or {@code ?} if unnamed
+ * @param columns the result columns; empty if the statement returns no rows
  */
 public record Description(List<String> parameters, List<Column> columns, boolean readOnly) {}

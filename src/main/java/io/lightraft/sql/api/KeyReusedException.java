@@ -1,6 +1,6 @@
 package io.lightraft.sql.api;
 
-/** An idempotency key came again with another request. Nothing was done. */
+/** An idempotency key was reused with a different request. Nothing was done. */
 public final class KeyReusedException extends RuntimeException {
 
     public KeyReusedException(String message) {

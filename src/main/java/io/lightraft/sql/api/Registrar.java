@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 public interface Registrar {
 
     /**
-     * Returns when this node has the change.
+     * Stores a text under a name. Returns once this node has the change.
      *
      * @param value null removes the text
-     * @throws io.lightraft.node.api.ReplicaException when it was not done, or may not have been
+     * @throws io.lightraft.node.api.ReplicaException if the change was not made, or may not have been
      */
     void register(String name, @Nullable String value, Duration timeout);
 }

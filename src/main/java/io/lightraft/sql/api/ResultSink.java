@@ -6,17 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes results as they come, so that none is ever held whole; what isn't overridden is not wanted. For each statement in
- * order: either {@link #changed}, or {@link #failed}, or {@link #columns}, any number of {@link #row}, and then {@link
- * #endOfRows} or {@link #failed}.
- * An IOException (the client is gone) ends the whole request. Called on the thread that made the request.
+ * Receives results as they are produced, so that none has to be held in memory. Methods that are not overridden discard
+ * their data. Each statement, in order, gets one of: {@link #changed}; {@link #failed}; or {@link #columns}, any number
+ * of {@link #row}, and then {@link #endOfRows} or {@link #failed}.
+ *
+ * <p>An IOException (the client is gone) ends the whole request. Called on the thread that made the request.
  */
 public interface ResultSink {
 
-    /** {@code columns} is empty for a statement without any (a pragma that sets something, say). */
+    /** Begins a result with rows. The list is empty for a statement without columns, such as a pragma that sets. */
     default void columns(List<Column> columns) throws IOException {}
 
-    /** Values are Long, Double, String, byte[] or null; the array is not reused. */
+    /** Receives one row. Values are Long, Double, String, byte[] or null. The array is not reused. */
     default void row(@Nullable Object[] values) throws IOException {}
 
     default void endOfRows() throws IOException {}
@@ -25,7 +26,7 @@ public interface ResultSink {
 
     void failed(int code, String message) throws IOException;
 
-    /** Takes the end of a statement that has nothing to tell. */
+    /** Receives the result of a statement that has nothing to report. */
     default void nothing() throws IOException {
         columns(List.of());
         endOfRows();

@@ -1,6 +1,6 @@
 package io.lightraft.sql.api;
 
-/** A statement failed, in SQLite's own words, or was refused. Within a transaction this statement did nothing. */
+/** A statement failed with SQLite's own message, or was refused. Within a transaction, that statement did nothing. */
 public final class SqlFailure extends RuntimeException {
 
     private final int code;
@@ -10,7 +10,7 @@ public final class SqlFailure extends RuntimeException {
         this.code = code;
     }
 
-    /** SQLite's extended result code; below 0 for what is no error of SQLite's. */
+    /** SQLite's extended result code, or a negative code for an error that is not SQLite's. */
     public int code() {
         return code;
     }

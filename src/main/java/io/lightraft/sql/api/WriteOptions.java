@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a write is to be done.
  *
- * @param atomic the first failure undoes all statements and ends the request; otherwise each stands on its own
- * @param timeout for waiting: for a leader, for others who write
- * @param endsWork whether it is the client's own deadline, at which what runs then is ended, too
- * @param idempotencyKey up to 255 bytes; the same key again is answered with the result of the first write, which is
- *     not repeated. Null for a write that is done as often as it is sent
+ * @param atomic whether the first failure undoes all statements and ends the request; otherwise each stands alone
+ * @param timeout how long to wait for a leader or for other writers
+ * @param endsWork whether the timeout is the client's own deadline, and so also stops a running statement
+ * @param idempotencyKey up to 255 bytes. A write with a known key is not repeated, but gets the first write's result.
+ *     If null, the write is done as often as it is sent
  */
 public record WriteOptions(
         boolean atomic,

@@ -1,4 +1,4 @@
-/** What is said to a session, and what comes back: options, rows, failures. */
+/** The types that go into and come out of a session: options, rows, failures. */
 @NullMarked
 package io.lightraft.sql.api;
 

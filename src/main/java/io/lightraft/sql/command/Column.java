@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A column of a result.
  *
- * @param declaredType as in CREATE TABLE, null for an expression
- * @param table whose column it is; null for an expression, and where only the rows were asked for
+ * @param declaredType the type as in CREATE TABLE; null for an expression
+ * @param table the table that the column is from; null for an expression, and unless the statement was described
  */
 public record Column(
         String name,

@@ -11,30 +11,30 @@ import org.jspecify.annotations.Nullable;
 /** A command: what one entry of the log asks of the database. */
 public sealed interface Command {
 
-    /** What is longer in its encoded form goes through the log in parts of this length. */
+    /** The size of a part. A command whose encoding is longer goes through the log in parts. */
     int PART_BYTES = 1 << 20;
 
-    /** The values of the session that sent it. */
+    /** The values of the session that sent the command. */
     default SessionValues session() {
         return SessionValues.NONE;
     }
 
-    /** The key by which it is known when it comes again; null for none. */
+    /** The key that identifies the command if it is sent again; null for none. */
     default @Nullable IdempotencyKey key() {
         return null;
     }
 
-    /** Its statements, in order. A kind without any has nothing to say. */
+    /** Passes the command's statements to the action, in order. Does nothing for a command without statements. */
     default void forEachStatement(Consumer<Statement> action) {}
 
-    /** Statements that run here for the first time. */
+    /** Statements that run for the first time when the entry is applied, unlike those of a {@link Transaction}. */
     record Write(
             List<Statement> statements,
             Mode mode,
             SessionValues session,
             @Nullable IdempotencyKey key) implements Command {
 
-        /** Changes nothing: it only takes its place in the log. */
+        /** A write that changes nothing and only takes a place in the log. */
         public static final Write EMPTY = new Write(List.of(), Mode.EACH);
 
         public Write(List<Statement> statements, Mode mode) {
@@ -49,22 +49,23 @@ public sealed interface Command {
 
     /** What the failure of a statement means for the others of its command. */
     enum Mode {
-        /** Nothing: each stands on its own. */
+        /** A failure doesn't affect the other statements. */
         EACH,
-        /** It undoes all of them, and ends the command. */
+        /** A failure undoes all statements and ends the command. */
         ATOMIC,
-        /** It ends the command; what was done before stays. */
+        /** A failure ends the command. Earlier statements keep their effect. */
         UNTIL_FAILURE
     }
 
     /**
-     * An interactive transaction that was run before, on the leader: every node runs its statements again and keeps what
-     * they do only if they start from the same state and come out the same. Otherwise it is a conflict, on every node.
+     * An interactive transaction that has already run on the leader. Every node runs its statements again, and keeps
+     * their changes only if they start from the same state and give the same results. Otherwise it is a conflict, on
+     * every node.
      *
      * @param key by which its fate can be looked up; null in commands of format 1
      * @param base index of the last entry with statements that the transaction saw
-     * @param digest over all that the statements gave
-     * @param count of statements
+     * @param digest a hash of the results of all statements
+     * @param count the number of statements
      * @param statements may be iterated more than once; a long transaction is read bit by bit
      */
     record Transaction(
@@ -85,16 +86,16 @@ public sealed interface Command {
     /** A piece of a command that is too long for one entry. It is kept until {@link Assembled} comes. */
     record Part(UUID command, int number, byte[] bytes) implements Command {}
 
-    /** Runs the command whose encoded form the parts 0 to {@code parts - 1} are. */
+    /** Runs the command whose encoding consists of the parts 0 to {@code parts - 1}. */
     record Assembled(UUID command, int parts) implements Command {}
 
     /**
-     * Puts a whole database in the place of the present one. Lightraft's own tables stay as they are.
+     * Replaces the whole database. Lightraft's own tables stay as they are.
      *
-     * @param replace whether tables that are there are given up; if not, the command fails where there are some
-     * @param bytes length of the SQLite file
-     * @param sha256 of the SQLite file
-     * @param packedFile the file in the format of zlib, from its beginning each time; without Lightraft's own tables
+     * @param replace whether existing tables are dropped; if false, the command fails when there are any
+     * @param bytes the length of the SQLite file
+     * @param sha256 the hash of the SQLite file
+     * @param packedFile supplies the zlib-compressed file, each time from its start; it lacks Lightraft's own tables
      */
     record Load(boolean replace, long bytes, byte[] sha256, Supplier<InputStream> packedFile) implements Command {}
 
@@ -102,13 +103,13 @@ public sealed interface Command {
     record ChangeSettings(Map<String, Long> changes) implements Command {}
 
     /**
-     * Keeps a short text under a name, outside of the users' tables: a user's rights, say.
+     * Stores a short text under a name, outside the users' tables: a user's rights, for example.
      *
-     * @param value null forgets the name
+     * @param value null removes the name
      */
     record Register(String name, @Nullable String value) implements Command {}
 
-    /** Lets all nodes go by newer rules from the next entry on. */
+    /** Switches all nodes to newer rules, from the next entry on. */
     record RaiseRules(int version) implements Command {}
 
     /** Changes nothing: every node hashes its content as of this entry. */

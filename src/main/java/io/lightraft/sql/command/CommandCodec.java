@@ -19,13 +19,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes commands as bytes, and reads them; numbers and values by {@link ValueCodec}. The log keeps these bytes, so a
- * change needs a new version, which is the first byte. What an older format can say is still written in it: nodes of the
- * release before can read it during an upgrade, and the hashes of idempotency keys stay what they were.
+ * Encodes and decodes commands, with {@link ValueCodec} for numbers and values. The log keeps these bytes, so any
+ * change needs a new format version, which is the first byte. A command is written in the oldest format that can
+ * express it. So nodes of the previous release can read it during an upgrade, and the hashes of idempotency keys don't
+ * change.
  */
 public final class CommandCodec {
 
-    /** What transactions are written in. */
+    /** The format version in which transactions are written. */
     public static final int TRANSACTION_FORMAT = 2;
 
     private static final int ATOMIC = 1;
@@ -33,15 +34,15 @@ public final class CommandCodec {
     private static final int HAS_KEY = 4;
     private static final int RECORDED = 8;
     private static final int HAS_CHANGES = 16;
-    /** The mode of that name, from format 2 on. */
+    /** The flag for {@link Mode#UNTIL_FAILURE}, from format 2 on. */
     private static final int UNTIL_FAILURE = 32;
 
     private static final int HAS_SETTINGS = 64;
 
-    /** The one statement of a command that is none, in format 1: no client can write the name. */
+    /** The pseudo-statement that stands for {@link Command.HashContent} in format 1. No client can use this name. */
     private static final String HASH_CONTENT = "_lightraft_hash_content";
 
-    /** The second byte from format 2 on. */
+    /** The first of the kinds of command. From format 2 on, the kind is the second byte. */
     private static final byte WRITE = 0;
 
     private static final byte TRANSACTION = 1;
@@ -51,10 +52,10 @@ public final class CommandCodec {
     private static final byte RAISE_RULES = 5;
     private static final byte LOAD = 6;
     private static final byte REGISTER = 7;
-    /** What the other commands are written in that format 1 doesn't know. */
+    /** The format version of the other commands that format 1 can't express. */
     private static final int FORMAT_2 = 2;
 
-    /** What came with format 3: {@link #LOAD} and {@link #REGISTER}. */
+    /** The format version that added {@link #LOAD} and {@link #REGISTER}. */
     private static final int FORMAT_3 = 3;
 
     private static final int SHA256_BYTES = 32;
@@ -63,20 +64,20 @@ public final class CommandCodec {
     private CommandCodec() {}
 
     /**
-     * Encodes a command; of a {@link Command.Load} only what comes before its packed file.
+     * Encodes a command. For a {@link Command.Load}, encodes only the part before the packed file.
      *
-     * @throws IllegalArgumentException for text that is not Unicode, or a value of a type that SQLite has not
+     * @throws IllegalArgumentException for text that is not valid Unicode, or a value of a type that SQLite lacks
      */
     public static byte[] encode(Command command) {
         return ValueCodec.bytes(out -> write(out, command));
     }
 
-    /** One statement of a transaction; these follow on its head, see {@link #encodeHead}. */
+    /** Encodes one statement of a transaction. The statements follow the head; see {@link #encodeHead}. */
     public static byte[] encode(RecordedStatement recorded) {
         return ValueCodec.bytes(out -> write(out, recorded));
     }
 
-    /** A transaction without its statements, which are to follow. */
+    /** Encodes a transaction without its statements, which the caller appends. */
     public static byte[] encodeHead(Command.Transaction transaction) {
         return ValueCodec.bytes(out -> writeHead(out, transaction));
     }
@@ -196,7 +197,11 @@ public final class CommandCodec {
         }
     }
 
-    /** @throws IllegalArgumentException when the bytes are no command of a version known here */
+    /**
+     * Decodes a command.
+     *
+     * @throws IllegalArgumentException if the bytes are not a command in a format that this release knows
+     */
     public static Command decode(ByteBuffer bytes) {
         byte[] copy = new byte[bytes.remaining()];
         bytes.duplicate().get(copy);
@@ -204,9 +209,9 @@ public final class CommandCodec {
     }
 
     /**
-     * Reads a command that may be long: the statements of a transaction, or a file, are read when they are asked for.
+     * Decodes a command that may be long. A transaction's statements and a loaded file are read on demand.
      *
-     * @param source gives the bytes from their beginning, each time anew
+     * @param source supplies the bytes, each time from their start
      */
     public static Command decode(Supplier<InputStream> source) {
         return ValueCodec.reading(() -> {
@@ -265,7 +270,7 @@ public final class CommandCodec {
                 && (bytes[offset + 1] == PART || bytes[offset + 1] == ASSEMBLED);
     }
 
-    /** Whether a {@link Command.Load} begins there. */
+    /** Whether a {@link Command.Load} begins at the offset. */
     public static boolean isLoad(byte[] bytes, int offset) {
         return bytes.length > offset + 1 && bytes[offset] == FORMAT_3 && bytes[offset + 1] == LOAD;
     }
@@ -316,7 +321,7 @@ public final class CommandCodec {
         return new Head(flags, new SessionValues(rowid, changes, settings), key);
     }
 
-    /** Reads the statements behind the head, one after the other. */
+    /** Reads the statements after the head, one at a time. */
     private static Iterator<RecordedStatement> recorded(Supplier<InputStream> source) {
         DataInputStream in = new DataInputStream(source.get());
         int count = ValueCodec.reading(() -> {

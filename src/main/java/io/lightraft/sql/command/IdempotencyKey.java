@@ -9,19 +9,21 @@ import java.util.UUID;
  * A key that a client sends with a write, so that the write is done once however often it is sent.
  *
  * @param text chosen by the client
- * @param requestHash of the statements and their parameters. Computed once, where the write was given, so that nodes of
- *     different releases remember the same
+ * @param requestHash a hash of the statements and their parameters. It is computed once, on the node that received the
+ *     write, so that nodes of different releases store the same hash
  */
 public record IdempotencyKey(String text, String requestHash) {
 
-    /** The longest text, in UTF-8. */
+    /** The maximum length of the text, in UTF-8 bytes. */
     static final int MAX_BYTES = 255;
 
     private static final int HASH_BYTES = 16;
 
     /**
+     * Creates the key for a request.
+     *
      * @param text as the client gave it
-     * @throws IllegalArgumentException when it is empty or too long, or the statements can't be encoded
+     * @throws IllegalArgumentException if the text is empty or too long, or the statements can't be encoded
      */
     public static IdempotencyKey of(String text, List<Statement> statements, boolean atomic) {
         if (text.isBlank()) {
@@ -36,7 +38,7 @@ public record IdempotencyKey(String text, String requestHash) {
         return new IdempotencyKey(text, HexFormat.of().formatHex(Sha256.begin().digest(request), 0, HASH_BYTES));
     }
 
-    /** The name under which the fate of an interactive transaction can be looked up. */
+    /** Returns the key under which the fate of an interactive transaction can be looked up. */
     public static IdempotencyKey ofTransaction(UUID transaction) {
         return new IdempotencyKey(transaction.toString(), "");
     }
@@ -45,7 +47,7 @@ public record IdempotencyKey(String text, String requestHash) {
         return requestHash.isEmpty();
     }
 
-    /** The key of one entry of a request that takes several, by its number; the first has the key itself. */
+    /** Returns the key for one entry of a request that takes several entries. Entry 0 uses this key itself. */
     public IdempotencyKey numbered(int number) {
         return number == 0 ? this : new IdempotencyKey(text + "\0" + number, requestHash);
     }

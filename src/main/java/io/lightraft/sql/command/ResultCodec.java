@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the results of a write as bytes, which are stored with its idempotency key, and reads them. Numbers and values as
- * in {@link ValueCodec}.
+ * Encodes and decodes the results of a write, which are stored with its idempotency key. Uses {@link ValueCodec} for
+ * numbers and values.
  */
 public final class ResultCodec {
 
@@ -23,7 +23,7 @@ public final class ResultCodec {
 
     private ResultCodec() {}
 
-    /** @return null when it would be longer than {@code maxBytes} */
+    /** Encodes results. Returns null if they take more than {@code maxBytes}. */
     public static byte @Nullable [] encode(List<StatementResult> results, int maxBytes) {
         byte[] bytes = ValueCodec.bytes(out -> {
             out.writeByte(FORMAT_VERSION);
@@ -35,7 +35,11 @@ public final class ResultCodec {
         return bytes.length > maxBytes ? null : bytes;
     }
 
-    /** @throws IllegalArgumentException when the bytes are no results of a version known here */
+    /**
+     * Decodes results.
+     *
+     * @throws IllegalArgumentException if the bytes are not results in a format that this release knows
+     */
     public static List<StatementResult> decode(byte[] bytes) {
         return ValueCodec.reading(() -> {
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));

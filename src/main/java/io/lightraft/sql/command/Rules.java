@@ -1,16 +1,17 @@
 package io.lightraft.sql.command;
 
 /**
- * The version of the rules by which entries are applied, in force on all nodes from one entry on. Where a release does
- * something otherwise than the one before, it asks here which way holds: during a rolling upgrade it is still the old one.
+ * The version of the rules by which entries are applied. It takes effect on all nodes at the same entry. Code that
+ * behaves differently from the previous release checks it first: during a rolling upgrade the old behavior still
+ * applies.
  *
- * @param version counted from 1; what each came with stands in {@code docs/formats.md}
+ * @param version counted from 1; {@code docs/formats.md} lists what each version added
  */
 public record Rules(int version) {
 
     /**
-     * The newest rules; their version is also the newest format of commands and of Lightraft's own tables. They may be added
-     * to until there is a release that has them.
+     * The newest rules. Their version is also the newest format of commands and of Lightraft's own tables. They may be
+     * extended until a release ships them.
      */
     public static final Rules NEWEST = new Rules(4);
 

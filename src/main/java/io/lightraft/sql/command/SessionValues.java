@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
  * The state of a session that its writes need: last_insert_rowid(), changes() and settings, which SQLite keeps for each
  * connection.
  *
- * @param rowid what last_insert_rowid() gives at the start; null = what the entry before left
- * @param changes what changes() gives at the start, if the rowid is there
- * @param settings null = the cluster's own
+ * @param rowid what last_insert_rowid() returns at the start; null for the value that the previous entry left
+ * @param changes what changes() returns at the start; used only if {@code rowid} is not null
+ * @param settings null for the cluster's settings
  */
 public record SessionValues(
         @Nullable Long rowid, long changes, @Nullable Settings settings) {

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  * The settings of a session that change what its statements mean, such as {@code foreign_keys}. They travel with its
  * commands, as every node has to apply them the same way.
  *
- * @param bits one for each {@link Setting} that is on, at its own place
+ * @param bits has the bit of each {@link Setting} that is on
  */
 public record Settings(int bits) {
 
     /**
-     * Named as SQLite's pragmas are. The bits are part of the format of commands. A new one has to be refused until all
-     * nodes know it: see "A new kind of command" in {@code docs/formats.md}. All are off in older commands and unless
-     * asked for, so one that SQLite has on is kept by its opposite.
+     * A setting, named after its SQLite pragma. The bits are part of the command format. A new setting must be refused
+     * until all nodes know it: see "A new kind of command" in {@code docs/formats.md}. Every setting is off by default
+     * and in older commands, so a pragma that SQLite has on by default must be stored inverted.
      */
     public enum Setting {
         FOREIGN_KEYS(1),
@@ -25,9 +25,9 @@ public record Settings(int bits) {
         CASE_SENSITIVE_LIKE(1 << 4),
         REVERSE_UNORDERED_SELECTS(1 << 5),
         WRITABLE_SCHEMA(1 << 6),
-        /** Holds for one transaction, or one statement outside of any. */
+        /** Lasts for one transaction, or for one statement outside a transaction. */
         DEFER_FOREIGN_KEYS(1 << 7),
-        /** Refuses writes, at the session's node; nothing to apply. */
+        /** Refuses writes. The session's node enforces it, so it plays no part when entries are applied. */
         QUERY_ONLY(1 << 8);
 
         private final int bit;

@@ -5,12 +5,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Computes SHA-256, which every Java has. */
+/** Computes SHA-256, which every Java runtime supports. */
 public final class Sha256 {
 
     private Sha256() {}
 
-    /** For what comes in parts. */
+    /** Returns a new digest, for data that arrives in parts. */
     public static MessageDigest begin() {
         try {
             return MessageDigest.getInstance("SHA-256");
@@ -19,7 +19,7 @@ public final class Sha256 {
         }
     }
 
-    /** The digest of a text's UTF-8, in hexadecimal. */
+    /** Returns the digest of a text's UTF-8 bytes, in hexadecimal. */
     public static String hex(String text) {
         return HexFormat.of().formatHex(begin().digest(text.getBytes(StandardCharsets.UTF_8)));
     }

@@ -8,24 +8,24 @@ import org.sqlite.SQLiteException;
 /** Knows SQLite's errors: their codes and messages, and which of them are the same on every node. */
 public final class SqlErrors {
 
-    /** Not a code of SQLite's: Lightraft refused the statement; SQLite would have run it. */
+    /** Lightraft's own code: it refused a statement that SQLite would have run. */
     public static final int REFUSED = -10;
 
-    /** Not a code of SQLite's: the statement was not run, as there was no leader, or others were writing. */
+    /** Lightraft's own code: the statement was not run, because there was no leader or others were writing. */
     public static final int NOT_DONE = -11;
 
-    /** Not a code of SQLite's: the statement may or may not take effect. */
+    /** Lightraft's own code: the statement may or may not take effect. */
     public static final int OUTCOME_UNKNOWN = -12;
 
-    /** Not a code of SQLite's: the statement ran for too long and was ended. Nothing of it was done. */
+    /** Lightraft's own code: the statement ran for too long and was stopped. Nothing of it was done. */
     public static final int TIMED_OUT = -13;
 
-    /** Not a code of SQLite's: the command is to be run as a transaction instead. Never shown to a client. */
+    /** Lightraft's own code: the command must run as a transaction instead. Never shown to a client. */
     public static final int TOO_HEAVY = -20;
 
     public static final int ERROR = 1;
 
-    /** Also what a full-text table says when a statement writes to it while it reads its vocabulary. */
+    /** SQLITE_ABORT. A full-text table also reports it when a statement writes to it while reading its vocabulary. */
     public static final int ABORT = 4;
 
     public static final int BUSY = 5;
@@ -41,31 +41,31 @@ public final class SqlErrors {
     public static final int MISMATCH = 20;
     public static final int RANGE = 25;
 
-    /** Misuse of full-text search: ordinary, whatever its name says. */
+    /** Reported for misuse of full-text search. Despite its name, it is an ordinary error. */
     static final int CORRUPT_VTAB = 267;
 
-    /** An index that doesn't fit its table, which REINDEX heals. It came with the data, so every node has it. */
+    /** An index doesn't match its table, which REINDEX repairs. The fault came with the data, so every node has it. */
     static final int CORRUPT_INDEX = 779;
 
-    /** What full-text search says where one of its own tables has an index or a trigger. */
+    /** Reported by full-text search when one of its own tables has an index or a trigger. */
     static final int MISUSE = 21;
 
-    /** A table that is read while the same statement writes to it or drops it. */
+    /** A statement reads a table while it writes to it or drops it. */
     static final int LOCKED = 6;
 
-    /** An R-tree that is read while the same statement writes to it. */
+    /** A statement reads an R-tree while it writes to it. */
     static final int LOCKED_VTAB = 518;
 
-    /** A transaction wants to write, and what it has read is no longer the newest. */
+    /** A transaction wants to write, but its snapshot is stale. */
     public static final int BUSY_SNAPSHOT = 517;
 
-    /** Primary codes of errors that the statement and the data alone bring about. */
+    /** The primary codes of errors that depend only on the statement and the data. */
     private static final Set<Integer> RESULTS = Set.of(ERROR, TOO_BIG, CONSTRAINT, MISMATCH, RANGE);
 
     /**
-     * Codes of errors of the same kind, while others with their primary code are the node's own. BUSY is among them as an
-     * entry has the database's lock before its first statement runs: only the statement itself can be in its way then,
-     * as with optimize() of a full-text table in an INSERT.
+     * Exact codes that also depend only on the statement and the data, although other errors with the same primary code
+     * are faults of the node. BUSY is included because an entry locks the database before its first statement runs.
+     * Only the statement itself can then be in its way, as with optimize() of a full-text table in an INSERT.
      */
     private static final Set<Integer> EXACT_RESULTS =
             Set.of(ABORT, BUSY, LOCKED, LOCKED_VTAB, CORRUPT_VTAB, CORRUPT_INDEX, MISUSE);
@@ -75,18 +75,18 @@ public final class SqlErrors {
 
     private SqlErrors() {}
 
-    /** Whether SQLite had no part in the failure, so that what follows may miss what the statement was to do. */
+    /** Whether the error is Lightraft's own, not SQLite's. Later statements may then depend on work that is missing. */
     public static boolean isOfLightraft(int code) {
         return code <= REFUSED;
     }
 
-    /** As SQLite's documents have it: {@code SQLITE_CONSTRAINT_UNIQUE}, or {@code SQLITE_ERROR} for one that is not there. */
+    /** Returns SQLite's name for a code, such as {@code SQLITE_CONSTRAINT_UNIQUE}; {@code SQLITE_ERROR} if unknown. */
     public static String name(int code) {
         SQLiteErrorCode known = SQLiteErrorCode.getErrorCode(code);
         return known == SQLiteErrorCode.UNKNOWN_ERROR ? SQLiteErrorCode.SQLITE_ERROR.name() : known.name();
     }
 
-    /** SQLite's extended result code; -1 for an error that the driver made up. */
+    /** Returns SQLite's extended result code, or -1 for an error that comes from the driver. */
     public static int code(SQLException e) {
         return e instanceof SQLiteException sqlite ? sqlite.getResultCode().code : -1;
     }
@@ -96,7 +96,7 @@ public final class SqlErrors {
         return code >= 0 && (code & 0xFF) == primaryCode;
     }
 
-    /** SQLite's own words, without what the driver puts around them. */
+    /** Returns SQLite's own message, without the text that the driver puts around it. */
     public static String message(SQLException e) {
         String message = String.valueOf(e.getMessage());
         if (e instanceof SQLiteException sqlite) {
@@ -115,12 +115,12 @@ public final class SqlErrors {
                 || code >= 0 && RESULTS.contains(code & 0xFF) && !NEVER_RESULTS.contains(code);
     }
 
-    /** Whether SQLite can't read what stands in the schema. It may have written that itself, as for a table named IF. */
+    /** Whether SQLite can't parse the schema. SQLite may have written it that way itself, as for a table named IF. */
     public static boolean isUnreadableSchema(SQLException e) {
         return message(e).startsWith("malformed database schema");
     }
 
-    /** Whether SQLite found no room, in the file or in what stands beside it. */
+    /** Whether SQLite ran out of disk space, for the database file or the files next to it. */
     public static boolean isDiskFull(SQLException e) {
         return isPrimary(e, FULL) || code(e) == IOERR_SHMSIZE;
     }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.FastByteArrayOutputStream;
 
 /**
- * Writes SQLite's values as bytes, each behind a byte for its kind, and reads them. Lengths are counted in bytes and
- * written as unsigned varints, other numbers big-endian. What is read from is of our own making, so damage is an
+ * Encodes and decodes SQLite's values, each preceded by a byte for its kind. Lengths are counted in bytes and written
+ * as unsigned varints; other numbers are big-endian. Lightraft wrote the input itself, so damaged input is an
  * IllegalArgumentException.
  */
 final class ValueCodec {
@@ -32,7 +32,9 @@ final class ValueCodec {
         void to(DataOutputStream out) throws IOException;
     }
 
-    /** @throws IllegalArgumentException for text that is not Unicode, or a value of a type that SQLite has not */
+    /**
+     * @throws IllegalArgumentException for text that is not valid Unicode, or a value of a type that SQLite lacks
+     */
     static byte[] bytes(Encoder writing) {
         FastByteArrayOutputStream bytes = new FastByteArrayOutputStream(); // copies nothing while it grows
         try {
@@ -60,7 +62,7 @@ final class ValueCodec {
         }
     }
 
-    /** Reads a number, and then as many elements. */
+    /** Reads a count, and then that many elements. */
     static <T extends @Nullable Object> List<T> readList(DataInputStream in, Decoder<T> element) throws IOException {
         List<T> list = new ArrayList<>();
         for (int left = readCount(in); left > 0; left--) {
@@ -105,7 +107,7 @@ final class ValueCodec {
     static void writeText(DataOutputStream out, String text) throws IOException {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
-                StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text)); // complains of a half pair
+                StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text)); // throws for half of a pair
                 break;
             }
         }
@@ -139,7 +141,7 @@ final class ValueCodec {
         out.writeByte(rest);
     }
 
-    /** A length or a number of things. */
+    /** Reads a length or a count, written as a varint. */
     static int readCount(DataInputStream in) throws IOException {
         long value = 0;
         for (int shift = 0; shift < 35; shift += 7) {

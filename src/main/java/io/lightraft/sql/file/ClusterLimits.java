@@ -7,16 +7,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Bounds and settings that decide about results, so they have to be equal on all nodes: kept in the database itself,
- * seeded when it is made, and changed by an entry of the log.
+ * The limits and settings that affect results, and so must be equal on all nodes. They are stored in the database
+ * itself, set when it is created, and changed by a log entry.
  *
- * @param steps what the statements of one entry may take, in instructions of SQLite's virtual machine; what takes
- *     more is run as a transaction
- * @param maxReturnedBytes of all rows that one entry returns
- * @param maxStatementBytes length of one statement's text
- * @param maxValueBytes length of one text or blob, and of one row
+ * @param steps how many instructions of SQLite's virtual machine one entry may take; a heavier write is run as a
+ *     transaction
+ * @param maxReturnedBytes the maximum size of all rows that one entry returns
+ * @param maxStatementBytes the maximum length of one statement's text
+ * @param maxValueBytes the maximum length of one text or blob, and of one row
  * @param keyLifetimeMillis how long an idempotency key is remembered, by the clock of the log
- * @param foreignKeys whether sessions that don't say enforce foreign keys
+ * @param foreignKeys whether sessions enforce foreign keys by default
  */
 public record ClusterLimits(
         long steps,
@@ -31,7 +31,7 @@ public record ClusterLimits(
 
     private static final int MAX_BYTES = 1 << 30;
 
-    /** The least and the most that each may be, by its name in lightraft.toml. */
+    /** The minimum and maximum of each setting, by its name in lightraft.toml. */
     private static final Map<String, long[]> RANGES = Map.of(
             "steps", new long[] {100_000, Integer.MAX_VALUE},
             "returnedBytes", new long[] {1024, MAX_BYTES},
@@ -52,7 +52,11 @@ public record ClusterLimits(
         return settings;
     }
 
-    /** @throws ReplicaException.Rejected when there is no such setting, or the value is out of its range */
+    /**
+     * Checks a new value for a setting.
+     *
+     * @throws ReplicaException.Rejected if there is no such setting, or the value is out of range
+     */
     public static void check(String name, long value) {
         long[] range = RANGES.get(name);
         if (range == null) {

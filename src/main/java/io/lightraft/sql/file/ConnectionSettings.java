@@ -8,15 +8,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a connection the settings of the session that it works for, whatever it had before. To be called outside of
- * transactions, where SQLite takes all of them. Confined to the connection's user.
+ * Applies a session's settings to a connection, whatever it had before. Call it outside of transactions, as SQLite
+ * ignores some settings within one. Confined to the connection's user.
  *
- * <p>case_sensitive_like is sent only where a session has it. With 0 as with 1 it replaces SQLite's LIKE by one that counts
- * as non-deterministic, so that the connection can't read a schema any more that has LIKE in an index.
+ * <p>case_sensitive_like is sent only for a session that has it on. With 0 as with 1, that pragma replaces SQLite's
+ * LIKE by a non-deterministic one, and the connection can then no longer read a schema with LIKE in an index.
  */
 public final class ConnectionSettings {
 
-    /** SQLite accepts what it doesn't know, and does nothing. */
+    /** A statement that does nothing: SQLite ignores unknown pragmas. */
     private static final String WITHOUT_EFFECT = "PRAGMA taken = 0";
 
     private final Connection connection;
@@ -37,7 +37,7 @@ public final class ConnectionSettings {
         }
         known = null;
         for (Setting setting : Setting.values()) {
-            // A node that this one was set on could not write any more.
+            // With query_only on its writer, a node could no longer apply entries.
             boolean fits = setting != Setting.QUERY_ONLY || connection.isReadOnly();
             if (setting == Setting.CASE_SENSITIVE_LIKE) {
                 compareLetters(wanted.has(setting));
@@ -47,17 +47,19 @@ public final class ConnectionSettings {
                 set(setting, wanted.has(setting));
             }
         }
-        // SQLite ends the deferring with each transaction.
+        // SQLite resets defer_foreign_keys at the end of each transaction.
         known = wanted.has(Setting.DEFER_FOREIGN_KEYS) ? null : wanted;
     }
 
-    /** @param exactly whether LIKE tells capital letters from small ones */
+    /**
+     * @param exactly whether LIKE is case-sensitive
+     */
     private void compareLetters(boolean exactly) throws SQLException {
         refusal = null;
         if (exactly == sensitive) {
             return;
         }
-        // Also reads the schema, while that is possible.
+        // This also makes SQLite load the schema, while it still can.
         String name = LikeInSchema.find(connection);
         if (exactly && name != null && !connection.isReadOnly()) {
             refusal = "PRAGMA case_sensitive_like is on, and \"" + name
@@ -74,21 +76,23 @@ public final class ConnectionSettings {
         SqliteConnections.execute(connection, "PRAGMA " + setting.pragma() + " = " + (on ? 1 : 0));
     }
 
-    /** Why nothing can be written with what {@link #use} was given last; null if it can. */
+    /** Returns why writes are refused with the settings last given to {@link #use}, or null if they are allowed. */
     public @Nullable String refusal() {
         return refusal;
     }
 
-    /** Something else may have changed them: a pragma within a transaction, say. */
+    /**
+     * Forgets which settings the connection has. Call it when a pragma in a transaction, say, may have changed them.
+     */
     public void forget() {
         known = null;
     }
 
     /**
-     * Takes a pragma of the session's own, within a transaction.
+     * Handles a pragma that the session runs within a transaction.
      *
-     * @param pragma as SqlText writes it
-     * @return what SQLite is to have: most pragmas as they are
+     * @param pragma in the form that SqlText writes
+     * @return the statement to give to SQLite; for most pragmas, the pragma itself
      */
     public String take(String pragma) throws SQLException {
         forget();
@@ -107,14 +111,14 @@ public final class ConnectionSettings {
     }
 
     /**
-     * Whether the session has asked for {@code writable_schema}. SQLite never has it on but for the statement that a dump
-     * needs it for: with it, a DROP COLUMN leaves files that can't be opened.
+     * Whether the session has turned {@code writable_schema} on. SQLite itself has it on only for the one statement of
+     * a dump that needs it: with it on, DROP COLUMN can leave a file that can't be opened.
      */
     public boolean takesSchema() {
         return takesSchema;
     }
 
-    /** Whether the connection is to serve no other session, see above. */
+    /** Whether case_sensitive_like has replaced the connection's LIKE, so that it must not serve another session. */
     public boolean isWorn() {
         return worn;
     }

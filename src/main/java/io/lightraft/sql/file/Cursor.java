@@ -46,9 +46,9 @@ public final class Cursor implements AutoCloseable {
     }
 
     /**
-     * All rows that are left.
+     * Reads all remaining rows.
      *
-     * @return null when they take more than that many bytes
+     * @return null if they take more than {@code maxBytes}
      */
     public @Nullable List<List<@Nullable Object>> all(long maxBytes) throws SQLException {
         List<List<@Nullable Object>> all = new ArrayList<>();
@@ -62,7 +62,7 @@ public final class Cursor implements AutoCloseable {
         return all;
     }
 
-    /** How many bytes the rows take that {@link #all} has read. */
+    /** The size in bytes of the rows that {@link #all} has read. */
     public long bytes() {
         return bytes;
     }

@@ -3,7 +3,7 @@ package io.lightraft.sql.file;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** Finds the directories of files, also of those that are named without one. */
+/** Finds the directory of a file, even if its path is only a file name. */
 public final class Directories {
 
     private Directories() {}
@@ -13,7 +13,7 @@ public final class Directories {
         return Objects.requireNonNull(file.toAbsolutePath().getParent(), () -> file + " is no file in a directory");
     }
 
-    /** What the disk of a file has left for this process; 0 where nobody knows. */
+    /** Returns how many bytes this process can still use on the file's disk, or 0 if that is unknown. */
     public static long freeBytes(Path file) {
         return of(file).toFile().getUsableSpace();
     }

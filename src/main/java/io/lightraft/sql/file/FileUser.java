@@ -1,18 +1,18 @@
 package io.lightraft.sql.file;
 
 /**
- * A part of the node that has the database file open besides the state machine. It has to let go of it before another file
- * takes its place: a connection that is closed later would take the new file's write-ahead log for its own.
+ * A part of the node, other than the state machine, that has the database file open. It must close the file before the
+ * file is replaced: a connection that is closed later would mistake the new file's write-ahead log for its own.
  */
 public interface FileUser {
 
     /**
-     * Closes all connections and opens none until {@link #resume}. The apply worker's thread.
+     * Closes all connections and opens none until {@link #resume}. Called on the apply worker's thread.
      *
-     * @throws NodeFault when one can't be closed
+     * @throws NodeFault if a connection can't be closed
      */
     void suspend();
 
-    /** The new file is in its place. */
+    /** Allows connections again, now that the new file is in place. */
     void resume();
 }

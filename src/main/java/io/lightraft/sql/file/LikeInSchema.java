@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 
 /**
- * Finds what a connection can't read after {@code PRAGMA case_sensitive_like}: an index or a generated column with LIKE in
- * it. SQLite itself is asked, on an empty database in memory.
+ * Finds definitions that a connection can't read after {@code PRAGMA case_sensitive_like}: indexes and generated
+ * columns that use LIKE. It tries each definition on an empty in-memory database.
  */
 public final class LikeInSchema {
 
@@ -23,7 +23,7 @@ public final class LikeInSchema {
 
     private LikeInSchema() {}
 
-    /** The name of the first one there is, or null. */
+    /** Returns the name of the first index or table with such a LIKE, or null if there is none. */
     static @Nullable String find(Connection connection) throws SQLException {
         try (PreparedStatement select = connection.prepareStatement(SUSPECT);
                 ResultSet row = select.executeQuery()) {
@@ -37,9 +37,9 @@ public final class LikeInSchema {
     }
 
     /**
-     * What SQLite says to a definition after that pragma, if it is about LIKE.
+     * Returns SQLite's error if it rejects a definition's LIKE after {@code PRAGMA case_sensitive_like}, else null.
      *
-     * @param table the definition of the table that an index is on; null for a table's own
+     * @param table for an index, the definition of its table; null if the definition is a table's
      */
     public static @Nullable String complaint(@Nullable String table, String definition) throws SQLException {
         try (Connection empty = SqliteConnections.open(":memory:", new SQLiteConfig())) {

@@ -19,16 +19,16 @@ import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 
 /**
- * Guards against functions that would take hours with long texts. With these, trim(x, y), instr, replace, LIKE and some
- * others take the product of the lengths, in one instruction, which nothing interrupts. So SQLite is given low limits where
- * a statement has such a call. What goes beyond them runs again with {@link LongTextFunctions}, and gives the same. Used by
- * the thread that uses the connection.
+ * Guards against functions that would take hours on long texts. The time of trim(x, y), instr, replace, LIKE and some
+ * others grows with the product of the lengths, and is spent in one instruction that can't be interrupted. So a
+ * statement with such a call runs with low length limits. If it exceeds them, it runs again with {@link
+ * LongTextFunctions}, which give the same results. Used by the thread that uses the connection.
  */
 public final class LongTexts {
 
     private static final int SHORT_PATTERN = 500;
 
-    /** The length of texts up to which a call takes some tenths of a second at most, by the name of the function. */
+    /** By function name, the text length up to which a call takes at most a few tenths of a second. */
     private static final Map<String, Integer> SHORT = Map.of(
             "trim", 4_000,
             "ltrim", 4_000,
@@ -42,32 +42,34 @@ public final class LongTexts {
 
     private static final String LAST_LETTERS = "mxrehMXREH";
 
-    /** So often a reader looks at the schema: what was defined a moment ago only takes its time. */
+    /** How often a reader checks the schema. Missing a brand-new definition only makes a statement slow. */
     private static final long POLL_NANOS = 100_000_000;
 
     private static final String SCHEMA = "SELECT iif(type IN ('trigger', 'index'), tbl_name, name), sql"
             + " FROM main.sqlite_schema WHERE sql IS NOT NULL";
 
-    /** A table is as good as defined by those that refer to it: a change of its rows may cascade to theirs. */
+    /**
+     * Finds the tables that refer to each table. Their definitions count for it too, as changes may cascade to them.
+     */
     private static final String REFERRING = "SELECT f.\"table\", t.name"
             + " FROM main.sqlite_schema t, pragma_foreign_key_list(t.name) f"
             + " WHERE t.type = 'table' AND f.on_update || f.on_delete <> 'NO ACTIONNO ACTION'";
 
-    /** What looks at the indexes and constraints of tables that it doesn't name. */
+    /** Commands that evaluate the indexes and constraints of tables that they don't name. */
     private static final List<String> CHECKS_ALL = List.of("reindex", "integrity_check", "quick_check");
 
-    /** A quote in a name, and what follows it: the name may be written with two of them there. */
+    /** Matches a name from its first quote on. That part is ignored, as a statement may double the quote. */
     private static final Pattern FROM_A_QUOTE_ON = Pattern.compile("[\"'`].*", Pattern.DOTALL);
 
     private final SQLiteConnection connection;
     private final int maxValueBytes;
-    /** Whether nobody else changes the schema unnoticed. */
+    /** Whether the connection writes. A writer is told of every schema change, so it doesn't poll. */
     private final boolean isWriter;
 
     private boolean replaced;
     private boolean takesPatterns;
     private int usual;
-    /** What {@link #shortest} gives for the views, triggers and tables with such calls, by the names that use them. */
+    /** The result of {@link #shortest} for each view, trigger and table with such calls, by the name that uses it. */
     private Map<String, Integer> definitions = Map.of();
 
     private long schemaVersion = -1;
@@ -86,31 +88,32 @@ public final class LongTexts {
         }
     }
 
-    /** For a connection that reads what others write. */
+    /** Creates the guard for a reader, which polls for schema changes. */
     public static LongTexts ofReader(SQLiteConnection connection, int maxValueBytes) throws SQLException {
         return new LongTexts(connection, maxValueBytes, true, false);
     }
 
     /**
-     * For one that writes, where {@link #forgetSchema} tells of each change: what a node answers must not depend on its clock.
+     * Creates the guard for a writer. It relies on {@link #forgetSchema} instead of polling, because a node's results
+     * must not depend on its clock.
      *
-     * @param patterns whether those of LIKE and GLOB count, too; their functions change what SQLite plans
+     * @param patterns whether to limit LIKE and GLOB patterns too; replacing these functions changes SQLite's plans
      */
     public static LongTexts ofWriter(SQLiteConnection connection, int maxValueBytes, boolean patterns)
             throws SQLException {
         return new LongTexts(connection, maxValueBytes, patterns, true);
     }
 
-    /** The schema has changed, or a change was undone: it is looked at before the next statement. */
+    /** Makes the next statement read the schema again. Call it when the schema has changed, or a change was undone. */
     public void forgetSchema() {
         known = false;
     }
 
     /**
-     * Lowers the limit for texts if the statement, or a definition that it uses, has calls that long ones are not good for.
-     * A write that meets it undoes the whole transaction.
+     * Lowers the length limit if the statement, or a definition that it uses, has calls that are slow on long texts. A
+     * write that hits the limit undoes the whole transaction.
      *
-     * @return whether it did; until {@link #unlimit}
+     * @return whether the limit was lowered; it stays so until {@link #unlimit}
      */
     public boolean limit(String sql) throws SQLException {
         int shortest = replaced ? 0 : longestGood(sql);
@@ -121,12 +124,12 @@ public final class LongTexts {
         return true;
     }
 
-    /** Whether the statement has such calls. */
+    /** Whether the statement, or a definition that it uses, has calls that are slow on long texts. */
     public boolean concern(String sql) throws SQLException {
         return longestGood(sql) > 0;
     }
 
-    /** 0 if no text is too long for it. */
+    /** Returns the longest text that is safe for the statement, or 0 if it needs no limit. */
     private int longestGood(String sql) throws SQLException {
         checkSchema();
         int shortest = shortest(sql);
@@ -148,7 +151,7 @@ public final class LongTexts {
         return shortest;
     }
 
-    /** Does nothing when nothing was limited. */
+    /** Restores the length limit, if {@link #limit} lowered it. */
     public void unlimit() throws SQLException {
         if (usual > 0) {
             connection.getDatabase().limit(SQLiteLimits.SQLITE_LIMIT_LENGTH.getId(), usual);
@@ -171,7 +174,7 @@ public final class LongTexts {
         if (!found.isEmpty()) {
             read(REFERRING, found, others);
         }
-        // A view of such a view is one, too.
+        // A view that uses such a view needs the limit too.
         for (int before = 0; before < found.size(); ) {
             before = found.size();
             others.forEach((name, definition) -> {
@@ -196,10 +199,10 @@ public final class LongTexts {
     }
 
     /**
-     * Reads names, each with a definition that it stands for.
+     * Runs a query that returns names with their definitions, and sorts them into two maps.
      *
-     * @param found gets the shortest text that is too long for a call in it
-     * @param others get the definitions without such calls
+     * @param found receives the length limit of each name whose definition has slow calls
+     * @param others receives the definitions without such calls
      */
     private void read(String query, Map<String, Integer> found, Map<String, String> others) throws SQLException {
         try (PreparedStatement select = ((Connection) connection).prepareStatement(query);
@@ -222,7 +225,7 @@ public final class LongTexts {
         return a == 0 ? b : b == 0 ? a : Math.min(a, b);
     }
 
-    /** The shortest text that is too long for a call in a statement; 0 if there is no such call. */
+    /** Returns the lowest length limit of the calls in a statement, or 0 if it has no slow call. */
     static int shortest(String text) {
         String sql = withoutComments(text);
         int shortest = 0;
@@ -258,7 +261,10 @@ public final class LongTexts {
         return rest.toString();
     }
 
-    /** False only where a look at what comes first is enough: trim(x) is harmless, and by far the most frequent. */
+    /**
+     * Whether a call may have several arguments. It is false only if a quick scan proves otherwise, as for trim(x),
+     * which is harmless and by far the most common.
+     */
     private static boolean hasSeveralArguments(String sql, int at) {
         int i = at;
         while (i < sql.length() && "(),'\"".indexOf(sql.charAt(i)) < 0) {
@@ -267,17 +273,17 @@ public final class LongTexts {
         return i == sql.length() || sql.charAt(i) != ')';
     }
 
-    /** Whether a limit that {@link #limit} has lowered may have been in the way. */
+    /** Whether the error may have been caused by a limit that {@link #limit} lowered. */
     public static boolean isTooLong(SQLException e) {
         return SqlErrors.isPrimary(e, SqlErrors.TOO_BIG);
     }
 
-    /** Whether a pattern was longer than is good for SQLite's LIKE. */
+    /** Whether the error means that a LIKE or GLOB pattern exceeded the lowered limit. */
     public boolean isTooComplex(SQLException e) {
         return !takesPatterns && SqlErrors.message(e).equals(LongTextFunctions.TOO_COMPLEX);
     }
 
-    /** Lets the connection take texts of any length. It needs longer for short ones then. */
+    /** Replaces the slow functions, so that the connection takes texts of any length. Short texts get slower. */
     public void replaceFunctions() throws SQLException {
         if (!replaced) {
             LongTextFunctions.replaceAllButLike(connection, maxValueBytes);
@@ -291,10 +297,10 @@ public final class LongTexts {
     }
 
     /**
-     * Takes patterns of any length that SQLite does. Where all that is long in a statement is a beginning without wildcards,
-     * its own LIKE is good enough, and finds that in an index.
+     * Allows patterns as long as SQLite's own limit. If only a prefix without wildcards is long, SQLite's LIKE is kept:
+     * it is fast enough, and can use an index.
      *
-     * @param keepsPlan whether rows that were sent have to come in the same order again
+     * @param keepsPlan whether rows were already sent, so that they must come in the same order again
      */
     public void allowLongPatterns(Statement statement, boolean keepsPlan) throws SQLException {
         takesPatterns = true;
@@ -338,7 +344,7 @@ public final class LongTexts {
                         .map(Token::text));
     }
 
-    /** Whether a reader should make room for a fresh one when its work is done. */
+    /** Whether functions or limits were changed, so that a reader should be discarded after its work. */
     public boolean isReplaced() {
         return replaced || takesPatterns;
     }

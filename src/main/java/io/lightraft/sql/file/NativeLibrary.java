@@ -11,9 +11,9 @@ import org.springframework.util.FileSystemUtils;
 import org.sqlite.SQLiteJDBCLoader;
 
 /**
- * Loads SQLite, which the driver has to unpack to a file first. Hardened servers and containers let no program run from
- * their temporary directory, so the data directory comes next. The file is removed as soon as it is loaded, since the
- * driver would leave one behind with each process that is killed.
+ * Loads SQLite's native library, which the driver must first unpack to a file. Hardened servers and containers run no
+ * code from the temporary directory, so the data directory is the fallback. The file is deleted once it is loaded,
+ * since the driver would leave one behind for each process that is killed.
  */
 public final class NativeLibrary {
 
@@ -22,13 +22,13 @@ public final class NativeLibrary {
     private NativeLibrary() {}
 
     /**
-     * To be called before the first connection of this process; later calls do nothing.
+     * Loads the library. Call it before this process opens its first connection; later calls do nothing.
      *
-     * @param data a directory that can be written to
-     * @throws NodeFault when the library can't be loaded from anywhere
+     * @param data a writable directory
+     * @throws NodeFault if the library can't be loaded from anywhere
      */
     public static synchronized void load(Path data) {
-        // Windows removes no file that is in use, and its directories all let programs run.
+        // Windows can't delete a file that is in use, and lets programs run from any directory.
         boolean chosen = System.getProperty(PLACE) != null
                 || System.getProperty("os.name").startsWith("Windows");
         String temporary = System.getProperty(PLACE, System.getProperty("java.io.tmpdir"));
@@ -53,9 +53,9 @@ public final class NativeLibrary {
     }
 
     /**
-     * SQLite sorts what is large in a file. It looks for /var/tmp and /tmp by itself, which read-only containers don't
-     * have and which may be small, while the room beside the data is watched. The setting is the process's, so only the
-     * first node may make it: others may be reading it.
+     * Makes SQLite put its temporary files, as for large sorts, in the data directory, whose free space is monitored.
+     * By default it uses /var/tmp or /tmp, which may be small or, in read-only containers, missing. The setting is
+     * process-wide, so only the first node sets it: others may be reading it.
      */
     private static void keepTemporaryFilesIn(Path data) {
         String setting = "PRAGMA temp_store_directory";
@@ -67,7 +67,7 @@ public final class NativeLibrary {
                 any.prepareStatement(setting + "='" + quoted + "'").close();
             }
         } catch (SQLException ignored) {
-            // SQLite goes on looking for a place by itself.
+            // SQLite then picks a directory by itself.
         }
     }
 

@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * A fault of this node alone, which can't go on though others may: its disk, its file or its memory failed it, or it
- * doesn't understand an entry. Never the result of a statement. The transaction was rolled back.
+ * A fault that stops this node, while others may continue: its disk, file or memory failed, or it doesn't understand an
+ * entry. It is never the result of a statement. The transaction was rolled back.
  */
 public final class NodeFault extends RuntimeException {
 
@@ -18,7 +18,7 @@ public final class NodeFault extends RuntimeException {
         super(message, cause);
     }
 
-    /** SQLite's own words, whatever they are wrapped in. */
+    /** Returns the message of the root cause, without the driver's wrapping if it is SQLite's. */
     public static String reason(Exception e) {
         Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
         return cause instanceof SQLException sql ? SqlErrors.message(sql) : String.valueOf(cause.getMessage());

@@ -26,12 +26,16 @@ public final class Parameters {
 
     private static final Pattern NUMBERED = Pattern.compile("\\?0*([1-9][0-9]{0,5})");
 
-    /** SQLite, as the driver has it, allows none above. */
+    /** The highest parameter number that the driver's build of SQLite allows. */
     private static final int MAX_NUMBER = 250_000;
 
     private Parameters() {}
 
-    /** @throws SQLiteException as SQLite would say it, when values and parameters don't match */
+    /**
+     * Binds a statement's values to its parameters.
+     *
+     * @throws SQLiteException with an error like SQLite's own, if values and parameters don't match
+     */
     public static void bind(PreparedStatement prepared, Statement statement) throws SQLException {
         int count = prepared.getParameterMetaData().getParameterCount();
         List<@Nullable Object> positional = statement.positional();

@@ -9,15 +9,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements that a connection ran last, kept prepared: to prepare a short one takes longer than to run it. SQLite
- * itself prepares them anew when the schema has changed. Confined to the connection's user; closed with the connection.
+ * A cache of a connection's most recently used prepared statements: a short statement takes longer to prepare than to
+ * run. SQLite prepares them again after a schema change. Confined to the connection's user; closed with the connection.
  */
 public final class PreparedStatements {
 
     private static final int MAX_STATEMENTS = 32;
 
     private final Connection connection;
-    /** The statements by their texts; the one that was not used for longest comes first. */
+    /** The statements by their texts, least recently used first. */
     private final Map<String, PreparedStatement> statements = new LinkedHashMap<>(MAX_STATEMENTS, 0.75f, true);
 
     public PreparedStatements(Connection connection) {
@@ -34,7 +34,7 @@ public final class PreparedStatements {
         }
     }
 
-    /** A prepared statement, to be used before the next one is asked for, and to be forgotten when it fails. */
+    /** Returns a prepared statement with its values bound. Use it before getting another; forget it if it fails. */
     public PreparedStatement get(String sql, @Nullable Object... parameters) throws SQLException {
         PreparedStatement statement = statements.get(sql);
         if (statement == null) {

@@ -22,24 +22,24 @@ import org.sqlite.SQLiteLimits;
 import org.sqlite.SQLiteOpenMode;
 
 /**
- * Opens the database file, with everything pinned that would change what a statement does. User's text only ever
- * reaches such a connection through {@link Connection#prepareStatement}: the driver gives "backup to" and "restore
- * from" a meaning of their own elsewhere.
+ * Opens connections to the database file, and pins every option that could change what a statement does. Users' SQL
+ * must reach them only through {@link Connection#prepareStatement}: elsewhere the driver treats "backup to" and
+ * "restore from" as its own commands.
  */
 public final class SqliteConnections {
 
     private static final Logger log = LoggerFactory.getLogger(SqliteConnections.class);
 
     /**
-     * Triggers that run others, foreign keys that cascade. SQLite makes the program of each within that of the one before,
-     * and a thread of Java's has too small a stack for the thousand that it allows by itself: the process would end.
+     * How deeply triggers and cascading foreign keys may nest. SQLite compiles them recursively, and its default of
+     * 1000 would overflow a Java thread's stack and end the process.
      */
     private static final int MAX_TRIGGER_DEPTH = 250;
 
-    /** Only other programs can be in the way; what they hold up is to be known soon. */
+    /** How long to wait for SQLite's locks. Only other programs can hold them, and that should be noticed soon. */
     static final int BUSY_TIMEOUT_MILLIS = 2_000;
 
-    /** Room for a part of a long command, in a row of Lightraft's own. */
+    /** The row size that Lightraft's own tables need, to hold one part of a long command. */
     private static final int MAX_INTERNAL_BYTES = Command.PART_BYTES + 1_000;
 
     private static final String LONGEST_DEFINITION = "SELECT coalesce(max(octet_length(sql) + 2 * octet_length(name)"
@@ -59,7 +59,7 @@ public final class SqliteConnections {
                 "analysis_limit=0");
     }
 
-    /** A file that is made, and is of no use when that fails: nothing needs to be on disk meanwhile. */
+    /** Opens a file that is being built and is useless if that fails, so nothing is synced to disk meanwhile. */
     public static SQLiteConnection openNew(Path file, ClusterLimits limits) throws SQLException {
         return set(
                 open(file.toString(), new SQLiteConfig()),
@@ -75,8 +75,8 @@ public final class SqliteConnections {
     }
 
     /**
-     * Reads what a reader does, and knows the CHECKs of tables: SQLite leaves them out of the schema where a file is opened
-     * read-only.
+     * Opens a connection for integrity checks. Unlike a reader it knows the tables' CHECK constraints, which SQLite
+     * leaves out of the schema of a file that is opened read-only.
      */
     public static SQLiteConnection openChecker(Path file, ClusterLimits limits) throws SQLException {
         return reading(set(open(file.toString(), new SQLiteConfig()), limits, "query_only=ON"), limits);
@@ -88,7 +88,7 @@ public final class SqliteConnections {
         return connection;
     }
 
-    /** Unlike a reader it may write another file. */
+    /** Opens the file read-only. Unlike a reader, this connection may write to another file. */
     public static SQLiteConnection openReadOnly(Path file) throws SQLException {
         return withVectors(readOnly(file));
     }
@@ -99,7 +99,7 @@ public final class SqliteConnections {
         return open(file.toString(), config);
     }
 
-    /** A file that nobody changes: read without locks, and without files beside it. */
+    /** Opens a file that nobody changes. It is read without locks, and without creating files next to it. */
     public static SQLiteConnection openCopy(Path copy) throws SQLException {
         SQLiteConfig config = new SQLiteConfig();
         config.setReadOnly(true);
@@ -107,7 +107,7 @@ public final class SqliteConnections {
         return withVectors(open(copy.toAbsolutePath().toUri() + "?immutable=1", config));
     }
 
-    /** A schema may need them, in an index say. */
+    /** Defines the vector functions, which a schema may need, for example in an index. */
     private static SQLiteConnection withVectors(SQLiteConnection connection) throws SQLException {
         try {
             VectorFunctions.define(connection);
@@ -124,7 +124,7 @@ public final class SqliteConnections {
         SQLiteConnection connection =
                 new org.sqlite.jdbc4.JDBC4Connection("jdbc:sqlite:" + file, file, config.toProperties());
         try {
-            // The driver's own million is less than a definition in the schema may have, and then nothing can be read.
+            // The driver's default of a million bytes is too low: one longer definition makes the schema unreadable.
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_SQL_LENGTH, Integer.MAX_VALUE);
             NodeFunctions.replace(connection);
             return connection;
@@ -141,7 +141,7 @@ public final class SqliteConnections {
                 execute(connection, "PRAGMA " + pragma);
             }
             execute(connection, "PRAGMA trusted_schema=ON");
-            // In memory, one large sort would take the whole process down.
+            // With temp_store=MEMORY, one large sort could take the whole process down.
             execute(connection, "PRAGMA temp_store=FILE");
             execute(connection, "PRAGMA cache_size=-16384");
             execute(connection, "PRAGMA mmap_size=0");
@@ -160,8 +160,8 @@ public final class SqliteConnections {
     }
 
     /**
-     * Sets what SQLite refuses to store. Never less than the schema has, from a time with other limits: a node that can't
-     * read that one never starts again.
+     * Sets SQLite's length limits. They never go below the longest definition in the schema, which may date from higher
+     * limits: a node that can't read its schema never starts again.
      */
     static void limit(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
         int schema = longestDefinition(connection);
@@ -173,7 +173,7 @@ public final class SqliteConnections {
                 Math.max(Math.max(limits.maxValueBytes(), MAX_INTERNAL_BYTES), schema));
     }
 
-    /** What was stored before the limit was lowered stays readable. */
+    /** Sets a reader's length limit to at least the default, so values stored before it was lowered stay readable. */
     static void limitToRead(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
         connection.setLimit(
                 SQLiteLimits.SQLITE_LIMIT_LENGTH,
@@ -182,7 +182,7 @@ public final class SqliteConnections {
                         longestDefinition(connection)));
     }
 
-    /** The longest definition, as a row of the schema, which has its text and some names. */
+    /** Returns the size of the longest row in the schema table: a definition and its names. */
     private static int longestDefinition(SQLiteConnection connection) throws SQLException {
         connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, Integer.MAX_VALUE);
         try (PreparedStatement select = ((Connection) connection).prepareStatement(LONGEST_DEFINITION);
@@ -192,14 +192,14 @@ public final class SqliteConnections {
     }
 
     /**
-     * Closes one, with its open transaction. Full-text tables that read each other's rows hold a statement on each other,
-     * which nothing ends: SQLite refuses to close that connection, and it is left, without a lock on the file.
+     * Rolls back and closes a connection. Full-text tables that read each other's rows keep statements open for ever,
+     * and SQLite then refuses to close the connection. It is left open, without a lock on the file.
      */
     public static void close(SQLiteConnection connection) throws SQLException {
         try {
             execute(connection, "ROLLBACK");
         } catch (SQLException e) {
-            // There was none, or it ends with the connection.
+            // No transaction was open, or it ends with the connection.
         }
         try {
             connection.close();
@@ -211,12 +211,12 @@ public final class SqliteConnections {
         }
     }
 
-    /** Runs Lightraft's own statements. In those of users the driver would take some words for its own. */
+    /** Returns a template for Lightraft's own statements. Not for users' SQL, parts of which the driver interprets. */
     public static JdbcTemplate jdbc(Connection connection) {
         return new JdbcTemplate(new SingleConnectionDataSource(connection, true));
     }
 
-    /** What a query gives that has a number in its only row. */
+    /** Runs a query that returns a single number, and returns that number. */
     public static long number(JdbcTemplate jdbc, String sql, Object... parameters) {
         return Objects.requireNonNull(jdbc.queryForObject(sql, Long.class, parameters), sql);
     }

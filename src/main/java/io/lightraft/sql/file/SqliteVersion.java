@@ -5,12 +5,16 @@ import org.sqlite.SQLiteJDBCLoader;
 /** Finds out which release of SQLite runs here: an application may have chosen another driver. */
 public final class SqliteVersion {
 
-    /** The oldest version that may be used: those before can lose commits when the write-ahead log is begun anew. */
+    /** The oldest version allowed. Older ones can lose commits when the write-ahead log is reset. */
     private static final int[] OLDEST = {3, 51, 3};
 
     private SqliteVersion() {}
 
-    /** @throws NodeFault for one that must not be used, with what to do */
+    /**
+     * Checks that the driver's SQLite is new enough.
+     *
+     * @throws NodeFault if it is too old; the message says what to do
+     */
     public static void check() {
         check(SQLiteJDBCLoader.getVersion());
     }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps SQLite's list of tables cheap. PRAGMA table_list prepares a query on each view whose columns are not known yet, and
- * that takes gigabytes where views use each other's columns several times. PRAGMA table_info finds the columns out without.
+ * Keeps PRAGMA table_list cheap. That pragma prepares a query on each view whose columns are not known yet, which takes
+ * gigabytes if views use each other's columns several times. PRAGMA table_info finds the columns without that cost.
  */
 public final class ViewColumns {
 
@@ -20,7 +20,7 @@ public final class ViewColumns {
 
     private ViewColumns() {}
 
-    /** Learns the columns of views, right before a statement of a user that may ask for them. */
+    /** Makes SQLite learn the columns of all views, if the user's statement may use table_list. */
     public static void learnFor(String sql, Connection connection) throws SQLException {
         for (int at = sql.indexOf('_'); at >= 0; at = sql.indexOf('_', at + 1)) {
             if (sql.regionMatches(true, at - LIST.indexOf('_'), LIST, 0, LIST.length())) {
@@ -31,8 +31,8 @@ public final class ViewColumns {
     }
 
     /**
-     * Learns the columns of views, right before they are asked for: the next change of the schema makes SQLite forget
-     * them.
+     * Makes SQLite learn the columns of all views. Call it right before they are needed, as SQLite forgets them at the
+     * next schema change.
      */
     public static void learn(Connection connection) throws SQLException {
         List<String> views = new ArrayList<>();
@@ -49,7 +49,7 @@ public final class ViewColumns {
             } catch (SQLException e) {
                 if (!SqlErrors.isPrimary(e, SqlErrors.ERROR)) {
                     throw e;
-                } // a view of something that is gone, which takes no time in the list either
+                } // the view refers to something that is gone, so table_list is quick for it too
             }
         }
     }

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 
 /**
- * Keeps the write-ahead log short. SQLite's own checkpoints start it over only in a moment without readers, and under
- * steady load there is none; then a checkpoint is needed that waits for the readers of older snapshots. A reader that
- * stays is not waited for: writes must go on. Confined to the apply worker.
+ * Keeps the write-ahead log short. SQLite's automatic checkpoints reset it only when there are no readers, which never
+ * happens under steady load. So this class runs a checkpoint that waits for the readers of older snapshots. It waits
+ * only briefly, as writes must continue. Confined to the apply worker.
  */
 public final class WriteAheadLog {
 
@@ -26,9 +26,10 @@ public final class WriteAheadLog {
     }
 
     /**
-     * Brings all that was committed into the database file and to the disk.
+     * Writes all commits into the database file and to disk.
      *
-     * @return false when a reader stood in the way; "busy" alone doesn't tell, it is 0 under a reader of an old snapshot
+     * @return false if a reader prevented that. The "busy" column alone doesn't show it: it is 0 with a reader of an
+     *     old snapshot
      */
     public static boolean checkpoint(Writer writer) {
         return Boolean.TRUE.equals(writer.jdbc()
@@ -37,7 +38,10 @@ public final class WriteAheadLog {
                         (row, number) -> row.getInt(1) == 0 && row.getInt(2) == row.getInt(3)));
     }
 
-    /** Starts it over. That only saves room, and needs some first; what it was for stays in it else. */
+    /**
+     * Checkpoints the log and truncates it. That needs some disk space first. A full disk is ignored, since this only
+     * saves space and the commits stay in the log.
+     */
     public static void truncate(Writer writer) throws SQLException {
         try {
             writer.number("PRAGMA wal_checkpoint(TRUNCATE)");
@@ -59,6 +63,6 @@ public final class WriteAheadLog {
         } finally {
             writer.connection().setBusyTimeout(SqliteConnections.BUSY_TIMEOUT_MILLIS);
         }
-        nextBytes = log.length() + LONG_BYTES; // in vain this time, perhaps: not again at once
+        nextBytes = log.length() + LONG_BYTES; // if truncating failed, don't try again at once
     }
 }

@@ -14,7 +14,7 @@ public final class WriteGate {
     private final Semaphore permit = new Semaphore(1);
     private final AtomicInteger generation = new AtomicInteger();
 
-    /** Changes when connections that were opened before should not be used any more. */
+    /** Returns a number that changes when connections opened earlier should no longer be used. */
     public int generation() {
         return generation.get();
     }
@@ -27,7 +27,7 @@ public final class WriteGate {
         permit.acquireUninterruptibly();
     }
 
-    /** A transaction comes; false when the apply worker took too long to go. */
+    /** Takes the lock for a transaction. Returns false if the apply worker did not release it in time. */
     public boolean enter(Duration timeout) {
         try {
             return permit.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -41,7 +41,7 @@ public final class WriteGate {
         return permit.hasQueuedThreads();
     }
 
-    /** Lets the next one in. To be called once by whoever has entered. */
+    /** Releases the lock. Its holder must call this exactly once. */
     public void leave() {
         permit.release();
     }

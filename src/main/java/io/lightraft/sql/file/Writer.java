@@ -9,7 +9,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.sqlite.SQLiteConnection;
 
 /**
- * The one connection that applies writes. Its transactions are begun here, not by the driver. Confined to the apply worker.
+ * A connection that writes: the apply worker's, or that of an interactive transaction. Its transactions are begun here,
+ * not by the driver. Used by one thread at a time.
  */
 public final class Writer implements AutoCloseable {
 
@@ -51,12 +52,12 @@ public final class Writer implements AutoCloseable {
         return settings;
     }
 
-    /** Whether it would plan statements otherwise than a connection that is opened now. To be closed after its transaction. */
+    /** Whether this connection plans statements differently from a fresh one. If so, close it after its transaction. */
     public boolean isWorn() {
         return worn || settings.isWorn();
     }
 
-    /** Says that it does. */
+    /** Marks the connection as planning statements differently from a fresh one; see {@link #isWorn}. */
     public void wear() {
         worn = true;
     }
@@ -73,7 +74,7 @@ public final class Writer implements AutoCloseable {
         execute("COMMIT");
     }
 
-    /** Leaves no transaction behind, whether or not there was one. */
+    /** Rolls back the open transaction, if there is one. */
     public void rollback() throws SQLException {
         try {
             execute("ROLLBACK");

@@ -1,9 +1,9 @@
 /**
- * Connections to the database file: how they are opened, what is set on them, and what is read through them.
+ * Connections to the database file: how they are opened, configured and read.
  *
  * <ul>
- * <li><b>The apply worker doesn't wait for people</b> ({@code WriteGate}): a transaction that holds SQLite's lock
- *     when an entry is to be applied is interrupted and rolled back within a moment.
+ * <li><b>The apply worker never waits for a user</b> ({@code WriteGate}). If a transaction holds SQLite's lock when
+ *     an entry must be applied, it is interrupted and rolled back within a moment.
  * </ul>
  */
 @NullMarked

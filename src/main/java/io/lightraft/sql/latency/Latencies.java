@@ -3,12 +3,12 @@ package io.lightraft.sql.latency;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts durations by their length, in steps of a quarter at most, so that it can be told how long the slowest hundredth takes.
- * Adding one costs a few nanoseconds, whoever else adds. Thread-safe.
+ * A histogram of durations, for quantiles such as the 99th percentile. Each bucket is at most 25% wide. Adding a
+ * duration takes a few nanoseconds, even under contention. Thread-safe.
  */
 public final class Latencies {
 
-    /** A duration is counted by its highest bit and the two behind it. */
+    /** A duration's bucket is chosen by its highest bit and this many bits after it. */
     private static final int STEP_BITS = 2;
 
     private static final int STEPS = 1 << STEP_BITS;
@@ -33,7 +33,7 @@ public final class Latencies {
         return shift * STEPS + (int) (units >> shift) - STEPS;
     }
 
-    /** The longest duration that a class holds. */
+    /** The longest duration in a bucket. */
     private static long longestNanos(int classIndex) {
         return classIndex == CLASSES - 1
                 ? Long.MAX_VALUE
@@ -50,10 +50,10 @@ public final class Latencies {
     }
 
     /**
-     * What the given part of the durations between two moments did not exceed, at most a quarter too long; 0 when there were
-     * none.
+     * Returns a quantile of the durations added between two calls of {@link #counts}, or 0 if there were none. The
+     * result is at most 25% too high.
      *
-     * @param quantile 0.99 for all but the slowest hundredth
+     * @param quantile for example 0.99 for the 99th percentile
      */
     public static long quantileNanos(long[] before, long[] after, double quantile) {
         long all = 0;

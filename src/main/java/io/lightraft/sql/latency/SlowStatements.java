@@ -9,19 +9,21 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements that took long of late. Those that differ in their constants alone are one; the one that was slow longest
- * ago makes room for another. Thread-safe.
+ * The statements that were slow recently. Those that differ only in their constants count as one. When the list is
+ * full, the statement that was slow longest ago is dropped. Thread-safe.
  */
 public final class SlowStatements {
 
     static final int MAX_STATEMENTS = 200;
 
     /**
-     * @param sql without its constants
-     * @param whole whether this is all of its text
-     * @param together how many statements came with it in one request the last time, itself included: the times are theirs
+     * The statistics of one slow statement.
+     *
+     * @param sql the text without its constants
+     * @param whole false if the text was cut short
+     * @param together how many statements its last request had, itself included; the times cover all of them
      * @param lastMillis when it was last slow, by this node's clock
-     * @param outcome of the last time
+     * @param outcome how it ended the last time
      */
     public record SlowStatement(
             String sql,
@@ -35,10 +37,14 @@ public final class SlowStatements {
 
     private record Key(String sql, boolean alone) {}
 
-    /** The newest is the last. */
+    /** The statements, with the most recently slow one last. */
     private final Map<Key, SlowStatement> statements = new LinkedHashMap<>();
 
-    /** @param sql the first statement of a request */
+    /**
+     * Records a slow request.
+     *
+     * @param sql the first statement of the request
+     */
     public void add(String sql, int together, long nanos, String outcome, long nowMillis) {
         StatementShape shape = StatementShape.of(sql);
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
@@ -62,7 +68,7 @@ public final class SlowStatements {
         }
     }
 
-    /** The newest first. */
+    /** Returns the statements, with the most recently slow one first. */
     public List<SlowStatement> newest() {
         synchronized (statements) {
             List<SlowStatement> newest = new ArrayList<>(statements.values());

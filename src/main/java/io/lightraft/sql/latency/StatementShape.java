@@ -8,21 +8,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement without its constants, which are nobody's business, and its comments: equal for all that differ in these
- * alone. It is still a statement, with a {@code ?} for each constant, so that its plan can be asked for.
+ * A statement without its comments and its constants, which are private. Statements that differ only in these have the
+ * same shape. The shape is still valid SQL, with a {@code ?} for each constant, so its query plan can be requested.
  *
- * @param whole false for one that is too long to be kept
+ * @param whole false if the text was too long and was cut short
  */
 record StatementShape(String sql, boolean whole) {
 
     static final int MAX_CHARACTERS = 4_000;
-    /** Behind this a list of constants may go on for megabytes. */
+    /** How many characters of a statement are read. A list of constants may go on for megabytes. */
     private static final int MAX_READ = 200_000;
 
-    /** Behind these stands a name, whatever its quotes. */
+    /** Keywords that are followed by a name, however it is quoted. */
     private static final Set<String> BEFORE_NAMES = Set.of("AS", "FROM", "JOIN", "INTO", "UPDATE", "TABLE", "COLLATE");
 
-    /** Behind these stands a value: SQLite takes a text in double quotes for one where no column has that name. */
+    /**
+     * Keywords that are followed by a value. SQLite treats double-quoted text as a value if no column has that name.
+     */
     private static final Set<String> BEFORE_VALUES = Set.of("LIKE", "GLOB", "MATCH", "REGEXP", "BETWEEN", "IS");
 
     static StatementShape of(String given) {
@@ -37,7 +39,7 @@ record StatementShape(String sql, boolean whole) {
         return sql.substring(0, Character.isHighSurrogate(sql.charAt(end - 1)) ? end - 1 : end);
     }
 
-    /** Goes through the text once. */
+    /** Builds the shape in one pass over the text. */
     private static final class Writer {
 
         private final String text;
@@ -45,9 +47,9 @@ record StatementShape(String sql, boolean whole) {
         private final StringBuilder shape = new StringBuilder();
         private @Nullable Token before;
         private int depth;
-        /** The depth at which ORDER BY or GROUP BY stands, whose numbers are columns; -1 elsewhere. */
+        /** The depth of the current ORDER BY or GROUP BY, where numbers mean columns; -1 outside of one. */
         private int byDepth = -1;
-        /** The depth at which VALUES or IN stands, behind which there are lists; -1 elsewhere. */
+        /** The depth of the current VALUES or IN, which lists follow; -1 outside of one. */
         private int listDepth = -1;
 
         Writer(String text) {
@@ -81,7 +83,7 @@ record StatementShape(String sql, boolean whole) {
             return shape.toString();
         }
 
-        /** The lexer ends a number before the sign of its exponent. */
+        /** Returns the last token of a number. The lexer splits a number at the sign of its exponent. */
         private Token exponent(Token number) {
             int end = number.end();
             boolean open = "eE".indexOf(text.charAt(end - 1)) >= 0
@@ -138,7 +140,7 @@ record StatementShape(String sql, boolean whole) {
             return last != null && byDepth == depth && (last.isWord("BY") || last.isOther(','));
         }
 
-        /** {@code a = "Bob"}; but {@code a = "t"."b"} has a column there. */
+        /** Whether a double-quoted token is a value, as in {@code a = "Bob"}, but not in {@code a = "t"."b"}. */
         private boolean isWhereAValueStands(Token token) {
             Token last = before;
             if (last == null || token.end() < text.length() && text.charAt(token.end()) == '.') {
@@ -155,7 +157,7 @@ record StatementShape(String sql, boolean whole) {
                     && words.contains(last.text().toUpperCase(Locale.ROOT));
         }
 
-        /** {@code IN (?, ?, ?)} and {@code VALUES (?, ?), (?, ?)} are as one of each, however many there were. */
+        /** Shortens {@code IN (?, ?, ?)} to one value, and {@code VALUES (?, ?), (?, ?)} to one row. */
         private void collapse(Token token) {
             if (listDepth < 0 || depth != listDepth || !token.isOther(')')) {
                 return;

@@ -1,4 +1,4 @@
-/** How long requests take: all writes as counts, and the slow statements by their texts. */
+/** Measures how long requests take: a histogram of all writes, and the slow statements by their texts. */
 @NullMarked
 package io.lightraft.sql.latency;
 

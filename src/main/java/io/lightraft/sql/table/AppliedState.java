@@ -6,11 +6,11 @@ import io.lightraft.raft.api.ConfState;
 /**
  * The single row of {@code _lightraft_state}: the last applied entry, and the running hash up to it.
  *
- * @param logClockMillis the clock of the log: what the entries' clocks have advanced it to; see {@link IdempotencyStore#advance}
- * @param lastInsertRowid what last_insert_rowid() gave after the last command
- * @param rowsAffected what changes() gave after the last command
- * @param lastSqlIndex index of the last entry with statements, from which an interactive transaction goes on
- * @param runningHash over the outcomes of all entries; see {@link RunningHash}
+ * @param logClockMillis the log's clock, which the entries' timestamps advance; see {@link IdempotencyStore#advance}
+ * @param lastInsertRowid what last_insert_rowid() returned after the last command
+ * @param rowsAffected what changes() returned after the last command
+ * @param lastSqlIndex the index of the last entry with statements, on which an interactive transaction is based
+ * @param runningHash a hash of the outcomes of all entries; see {@link RunningHash}
  */
 public record AppliedState(
         long index,
@@ -22,7 +22,7 @@ public record AppliedState(
         long lastSqlIndex,
         long runningHash) {
 
-    /** This state at the place in the log where a cluster begins. */
+    /** Returns a copy of this state, moved to the log position where a cluster begins. */
     public AppliedState at(AppliedEntry beginning, long hash) {
         return new AppliedState(
                 beginning.index(),

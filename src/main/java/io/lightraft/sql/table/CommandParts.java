@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the parts of commands that are too long for one entry, until the command is run. They live as long as their sender
- * goes on sending: when none has come for an hour, by the clock of the log, all are dropped. Used on the apply thread.
+ * Stores the parts of commands that are too long for one entry, until the command is run. A command's parts are dropped
+ * if no new part has arrived for an hour, by the log's clock. Used on the apply thread.
  */
 public final class CommandParts {
 
@@ -23,7 +23,10 @@ public final class CommandParts {
     private static final long LIFETIME_MILLIS = 60 * 60 * 1000L;
     private static final long POLL_MILLIS = LIFETIME_MILLIS / 6;
 
-    /** The rules by which the hour counts from the last part; before, it counted from the first one of any. */
+    /**
+     * The first version of the rules that counts the hour from a command's last part. Before, each part expired on its
+     * own.
+     */
     private static final int RULES_OF_LAST_PART = 4;
 
     private static final String LIVING =
@@ -55,7 +58,7 @@ public final class CommandParts {
                 part.bytes());
     }
 
-    /** Drops what nobody goes on with, at the first entry of every ten minutes. To be called with each entry. */
+    /** Drops abandoned parts, once every ten minutes of the log's clock. Must be called for each entry. */
     public static void passTime(Writer writer, long clockMillisBefore, long logClockMillis) throws SQLException {
         if (logClockMillis / POLL_MILLIS != clockMillisBefore / POLL_MILLIS && countsFromLastPart(writer)) {
             dropAbandoned(writer, logClockMillis);
@@ -75,10 +78,10 @@ public final class CommandParts {
     }
 
     /**
-     * Takes the parts that are in another database over into this one.
+     * Copies the parts from another database into this one.
      *
-     * @param schema the name by which the other one is attached
-     * @param done a command whose parts are not needed any more
+     * @param schema the name under which the other database is attached
+     * @param done a command whose parts are no longer needed; may be null
      */
     public static void copy(Writer writer, String schema, @Nullable UUID done, long logClockMillis)
             throws SQLException {
@@ -97,7 +100,9 @@ public final class CommandParts {
                 == whole.parts();
     }
 
-    /** The bytes of all of them, one after the other, with no more than one in memory; from the beginning each time. */
+    /**
+     * Supplies a stream of a command's parts in order, each time from the start. Only one part is in memory at once.
+     */
     public static Supplier<InputStream> read(Writer writer, Command.Assembled whole) {
         return () -> new SequenceInputStream(Collections.enumeration(new AbstractList<InputStream>() {
             @Override
@@ -123,7 +128,7 @@ public final class CommandParts {
                 whole.command().toString());
     }
 
-    /** Drops the parts of a command that is not complete, as its sender has come to an end with it. */
+    /** Drops the parts of an incomplete command that its sender has abandoned. */
     public static void giveUp(Writer writer, Command.Assembled whole) throws SQLException {
         if (countsFromLastPart(writer)) {
             remove(writer, whole);

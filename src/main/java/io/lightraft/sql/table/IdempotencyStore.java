@@ -15,36 +15,36 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * The idempotency keys that writes came with, and the results of those writes: part of the replicated state, changed in
- * the transaction of the entry. All it goes by comes from the log, so it is equal on every node: its time is the log's
- * clock, and the oldest are those that were first in the log.
+ * Stores the idempotency keys of writes, with the results of those writes. The store is replicated state, changed in
+ * the transaction of the entry. It depends only on the log, so it is equal on every node: it uses the log's clock, and
+ * the oldest keys are those that came first in the log.
  *
- * <p>There are two kinds. A key that a client has chosen lives for as long as the cluster's settings say. A short-lived one
- * is asked for again within minutes or never: that of an interactive transaction, by which its session finds out what
- * became of a COMMIT whose answer was lost, and that of a driver, which begins with {@value #OF_DRIVERS}. There are many of
- * these, so they have a table of their own and push out nobody's.
+ * <p>There are two kinds of keys. A key that a client chose lives as long as the cluster's settings say. A short-lived
+ * key is looked up within minutes or never. It belongs either to an interactive transaction, whose session uses it to
+ * find the outcome of a COMMIT whose answer was lost, or to a driver, in which case it begins with {@value
+ * #OF_DRIVERS}. Short-lived keys are numerous, so they have their own table and don't evict clients' keys.
  *
- * <p>A key that is missing was never there, or is forgotten: {@link #remembersSince} tells which.
+ * <p>A missing key either never existed or was forgotten: {@link #remembersSince} tells which.
  *
- * <p>The tables have no rowid, so that writing to them leaves last_insert_rowid() alone. The numbers of the keys have no
- * gaps, and the lowest is forgotten first. Used on the apply thread.
+ * <p>The tables have no rowid, so that writing to them leaves last_insert_rowid() alone. Keys are numbered without
+ * gaps, and the lowest number is forgotten first. Used on the apply thread.
  */
 public final class IdempotencyStore {
 
-    /** Not a code of SQLite's: the key belongs to another request. */
+    /** Lightraft's own error code: the key belongs to another request. */
     public static final int REUSED = -2;
 
-    /** Not a code of SQLite's: the first result was too large to be kept. */
+    /** Lightraft's own error code: the result of the first write was too large to be kept. */
     public static final int NOT_KEPT = -3;
 
-    /** The beginning of keys that live for ten minutes, not as long as the cluster's settings say. */
+    /** The prefix of drivers' keys. They live for ten minutes, whatever the cluster's settings say. */
     public static final String OF_DRIVERS = "jdbc:";
 
     /** How long a short-lived key is remembered, unless there are more than {@link #MAX_SHORT_LIVED}. */
     public static final long SHORT_LIFE_MILLIS = 600_000;
 
     private static final String OF_CLIENTS = "_lightraft_keys";
-    /** Has the short-lived keys of transactions under rules before version 4. */
+    /** The table of transactions' keys, under rules before version 4. */
     static final String OF_TRANSACTIONS = "_lightraft_commits";
 
     private static final int MAX_TRANSACTIONS = 10_000;
@@ -52,10 +52,13 @@ public final class IdempotencyStore {
     private static final String SHORT_LIVED = "_lightraft_recent_keys";
     private static final int MAX_SHORT_LIVED = 250_000;
 
-    /** So many are remembered however old they are, lest one wrong clock empties all. */
+    /** This many short-lived keys are kept whatever their age, so that one wrong clock can't expire them all. */
     private static final int MIN_SHORT_LIVED = 10_000;
 
-    /** An entry advances the log's clock by no more than this part of the lifetime, lest one wrong clock empties all. */
+    /**
+     * An entry advances the log's clock by at most the key lifetime divided by this, so that one wrong clock can't
+     * expire all keys.
+     */
     private static final int STEPS_PER_LIFETIME = 10;
 
     private static final int EXPIRED_AT_ONCE = 64;
@@ -83,7 +86,7 @@ public final class IdempotencyStore {
         hasShortLived = hasShortLived(writer.connection());
     }
 
-    /** Makes the table of clients' keys, inside the transaction that makes the others. */
+    /** Creates the table of clients' keys, inside the transaction that creates the other internal tables. */
     static void create(Writer writer) throws SQLException {
         createTable(writer, OF_CLIENTS);
         writer.execute(CREATE_LIMITS);
@@ -118,13 +121,13 @@ public final class IdempotencyStore {
         return new Rules(InternalTables.version(SqliteConnections.jdbc(connection))).areAtLeast(4);
     }
 
-    /** The tables that may have a key: it is put into the first; the others are from before newer rules came. */
+    /** Returns the tables that may hold a key. New keys go into the first; any other dates from older rules. */
     private static List<String> tables(IdempotencyKey key, boolean hasShortLived) {
         String before = key.isOfTransaction() ? OF_TRANSACTIONS : OF_CLIENTS;
         return hasShortLived && isShortLived(key) ? List.of(SHORT_LIVED, before) : List.of(before);
     }
 
-    /** The log's clock after an entry: never goes back, and doesn't leap. */
+    /** Returns the log's clock after an entry. It never goes back, and never jumps far ahead. */
     public long advance(long logClockMillis, long entryClockMillis) {
         if (logClockMillis == 0) {
             return entryClockMillis;
@@ -134,9 +137,10 @@ public final class IdempotencyStore {
     }
 
     /**
-     * What a command has to answer without being run, null when its key is new.
+     * Returns the stored results for a key, so that its command need not run; null if the key is new. Also deletes
+     * expired keys.
      *
-     * @param logClockMillis as of this entry
+     * @param logClockMillis the log's clock at this entry
      */
     @Nullable
     public List<StatementResult> find(IdempotencyKey key, long logClockMillis) throws SQLException {
@@ -186,14 +190,14 @@ public final class IdempotencyStore {
     }
 
     /**
-     * Whether a key would be found if it had come at that time or later, so that a missing one never came.
+     * Whether a key stored at that time or later would still be found. If so, a missing key was never stored.
      *
-     * @param clockMillis of the log, as of an entry before the key can have come
+     * @param clockMillis the log's clock at an entry before the key can have arrived
      */
     public static boolean remembersSince(Connection connection, IdempotencyKey key, long clockMillis)
             throws SQLException {
         for (String table : tables(key, hasShortLived(connection))) {
-            // The clock never goes back, so what is forgotten is no younger than the oldest that is left.
+            // The clock never goes back, so no forgotten key is younger than the oldest remaining one.
             String young = "SELECT ? > clock_millis OR number = 1 FROM " + table + " ORDER BY number LIMIT 1";
             String alive = "SELECT ? > log_clock_millis - lifetime_millis FROM _lightraft_state, _lightraft_key_limits";
             if (!holds(connection, young, clockMillis)
@@ -213,7 +217,7 @@ public final class IdempotencyStore {
         }
     }
 
-    /** Remembers what a command with a new key did. */
+    /** Stores the results of a command with a new key. */
     public void remember(IdempotencyKey key, List<StatementResult> results, boolean atomic, long logClockMillis)
             throws SQLException {
         byte[] encoded = ResultCodec.encode(results, maxResultBytes);
@@ -228,7 +232,7 @@ public final class IdempotencyStore {
                 encoded,
                 encoded == null ? summary(results, atomic) : null);
         if (table.equals(SHORT_LIVED)) {
-            // Two, so that they get fewer again after a rush.
+            // Delete up to two per insert, so that the table shrinks again after a burst.
             writer.execute(
                     "DELETE FROM _lightraft_recent_keys WHERE number IN"
                             + " (SELECT number FROM _lightraft_recent_keys ORDER BY number LIMIT 2)"

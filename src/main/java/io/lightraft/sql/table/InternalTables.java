@@ -20,8 +20,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.StringUtils;
 
 /**
- * Lightraft's own tables inside the database, written in the transaction of the entries that they tell of, and copied with
- * the file. Entries write to none that has a rowid but the single row of the state, so that last_insert_rowid() stays.
+ * Lightraft's own tables inside the database. They are written in the transaction of the entries that they describe,
+ * and copied with the file. Entries insert no rows into those with a rowid, and only update the single state row, so
+ * last_insert_rowid() is not affected.
  */
 public final class InternalTables {
 
@@ -43,9 +44,9 @@ public final class InternalTables {
               max_value_bytes INTEGER NOT NULL,
               foreign_keys INTEGER NOT NULL) STRICT""";
     private static final List<String> CREATE_OTHERS = List.of(
-            // Ever empty: for nodes of the release before, which set last_insert_rowid() by it.
+            // Always empty. Nodes of the previous release use it to set last_insert_rowid().
             "CREATE TABLE _lightraft_rowid(id INTEGER PRIMARY KEY) STRICT",
-            // Entries that are applied as if they held nothing, by an operator's word given to every node.
+            // Entries that an operator has told every node to skip. They are applied as if they were empty.
             "CREATE TABLE _lightraft_skips(entry_index INTEGER PRIMARY KEY) STRICT",
             // Where the members can be reached.
             """
@@ -55,8 +56,7 @@ public final class InternalTables {
               rpc_address TEXT NOT NULL,
               http_address TEXT NOT NULL,
               stays_learner INTEGER NOT NULL) STRICT, WITHOUT ROWID""",
-            // The times that a cluster began: at first, and when one node went on alone, as the others were lost for
-            // good.
+            // Each beginning of the cluster: the first, and each time one node went on alone after losing the others.
             "CREATE TABLE _lightraft_recoveries(entry_index INTEGER PRIMARY KEY,"
                     + " entry_term INTEGER NOT NULL, lineage TEXT NOT NULL) STRICT");
     private static final String INSERT =
@@ -67,15 +67,15 @@ public final class InternalTables {
 
     private static final String INCOMPLETE = "-0000-000000000000";
 
-    /** The newest rules that the release before knows: see {@link #beginBy}. */
+    /** The newest version of the rules that the previous release knows; see {@link #beginBy}. */
     private static final int PREVIOUS = Rules.NEWEST.version() - 1;
 
     private InternalTables() {}
 
     /**
-     * Makes the tables in a file that is still empty.
+     * Creates the tables if the file is still empty, and checks the format version.
      *
-     * @throws IllegalStateException when the file holds something else, or what a newer release wrote
+     * @throws IllegalStateException if the file holds another database, or was written by a newer release
      */
     public static void prepare(Writer writer, ClusterLimits limits) throws SQLException {
         boolean ours = writer.number("SELECT count(*) FROM sqlite_schema WHERE name = '_lightraft_state'") > 0;
@@ -100,7 +100,11 @@ public final class InternalTables {
         checkFormat(writer.jdbc());
     }
 
-    /** @throws IllegalStateException when a newer release has written it */
+    /**
+     * Checks that this release knows the database's format version.
+     *
+     * @throws IllegalStateException if a newer release wrote the database
+     */
     public static void checkFormat(JdbcTemplate jdbc) {
         int version = version(jdbc);
         if (version < 1 || version > Rules.NEWEST.version()) {
@@ -114,8 +118,8 @@ public final class InternalTables {
     }
 
     /**
-     * Goes over to newer rules, on every node with the same entry: a node that doesn't know them refuses the database
-     * from here on. Within a transaction.
+     * Switches to newer rules, at the same entry on every node. From then on, a node that doesn't know them refuses the
+     * database. Call it within a transaction.
      */
     public static void raise(Writer writer, int version) throws SQLException {
         int before = version(writer.jdbc());
@@ -132,8 +136,8 @@ public final class InternalTables {
     }
 
     /**
-     * Goes back to the rules of the release before where a new cluster begins by these, as nodes of both are in it. With its
-     * first command, within a transaction.
+     * Goes back to the previous release's rules if a new cluster begins with them, because it has nodes of both
+     * releases. Call it for the cluster's first command, within a transaction.
      */
     public static void beginBy(Writer writer, int version) throws SQLException {
         if (version == PREVIOUS && version(writer.jdbc()) > PREVIOUS) {
@@ -156,7 +160,7 @@ public final class InternalTables {
         IdempotencyStore.createShortLived(writer);
     }
 
-    /** See {@link io.lightraft.sql.command.Command.Register}. */
+    /** Stores or removes a text in the registry; see {@link io.lightraft.sql.command.Command.Register}. */
     public static void register(Writer writer, String name, @Nullable String value) throws SQLException {
         writer.execute("DELETE FROM _lightraft_registry WHERE name = ?", name);
         if (value != null) {
@@ -164,7 +168,7 @@ public final class InternalTables {
         }
     }
 
-    /** What is registered, by name. */
+    /** Returns all texts in the registry, by name. */
     public static Map<String, String> registry(JdbcTemplate jdbc) {
         Map<String, String> registry = new TreeMap<>();
         if (version(jdbc) >= 3) {
@@ -245,7 +249,7 @@ public final class InternalTables {
         }
     }
 
-    /** How far the state has come, and who its members are. */
+    /** Returns the last applied entry, with the cluster's members at that entry. */
     public static AppliedEntry applied(JdbcTemplate jdbc) {
         AppliedState state = readState(jdbc);
         List<Member> members = jdbc.query(
@@ -256,7 +260,7 @@ public final class InternalTables {
         return new AppliedEntry(state.index(), state.term(), state.confState(), members);
     }
 
-    /** Gives the cluster that begins with this state its lineage. */
+    /** Records the lineage of the cluster that begins with this state. */
     public static void begin(Writer writer, AppliedEntry beginning, UUID lineage) throws SQLException {
         writer.execute(
                 "INSERT INTO _lightraft_recoveries VALUES(?, ?, ?)",
@@ -265,7 +269,10 @@ public final class InternalTables {
                 lineage.toString());
     }
 
-    /** The same on all nodes that begin a cluster: its first voters, and zeros where {@link #complete} puts something random. */
+    /**
+     * Returns a new cluster's lineage, equal on all its nodes: a hash of its first voters, followed by zeros that
+     * {@link #complete} replaces with a random number.
+     */
     public static UUID firstLineage(ConfState beginning) {
         byte[] voters = ids(beginning.voters()).getBytes(StandardCharsets.UTF_8);
         return new UUID(UUID.nameUUIDFromBytes(voters).getMostSignificantBits(), 0);
@@ -275,20 +282,23 @@ public final class InternalTables {
         return lineage.endsWith(INCOMPLETE);
     }
 
-    /** The first command tells the cluster from another one that the same nodes begin, as their disks were lost. */
+    /**
+     * Completes the lineage with the seed of the cluster's first command. That distinguishes the cluster from one that
+     * the same nodes begin after losing their disks.
+     */
     public static void complete(Writer writer, String lineage, long seed) throws SQLException {
         UUID complete = new UUID(UUID.fromString(lineage).getMostSignificantBits(), seed);
         writer.execute("UPDATE _lightraft_recoveries SET lineage = ? WHERE lineage = ?", complete.toString(), lineage);
     }
 
-    /** What the latest beginning has called the cluster: see {@code Lineage}. */
+    /** Returns the lineage that the cluster got at its latest beginning; see {@code Lineage}. */
     public static String lineage(JdbcTemplate jdbc) {
         List<String> latest = jdbc.queryForList(
                 "SELECT lineage FROM _lightraft_recoveries ORDER BY entry_index DESC LIMIT 1", String.class);
         return latest.isEmpty() ? "original" : latest.get(0);
     }
 
-    /** Lists of raft ids, {@code voters|learners|votersOutgoing|learnersNext|autoLeave}. */
+    /** Formats a configuration as lists of Raft ids: {@code voters|learners|votersOutgoing|learnersNext|autoLeave}. */
     public static String text(ConfState conf) {
         return ids(conf.voters()) + "|" + ids(conf.learners()) + "|" + ids(conf.votersOutgoing()) + "|"
                 + ids(conf.learnersNext()) + "|" + conf.autoLeave();

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running hash over what every entry did, equal on nodes whose states are. 64 bits of FNV-1a over words: it has to
- * find accidents, not withstand forgers, and it is folded on the apply thread, where it must cost next to nothing.
+ * A running hash of what every entry did, equal on nodes with equal states. It is 64-bit FNV-1a over words: it must
+ * catch accidents, not forgery, and it runs on the apply thread, where it must cost next to nothing.
  */
 public final class RunningHash {
 
@@ -16,7 +16,8 @@ public final class RunningHash {
     private RunningHash() {}
 
     /**
-     * The hash of no entry. It covers what decides about results, so that nodes begun with other settings are found.
+     * Returns the hash before the first entry. It covers the settings that affect results, so that nodes that began
+     * with different settings are detected.
      */
     public static long of(ClusterLimits limits) {
         return foldValues(0, limits.settingsByName().values().toArray());
@@ -41,7 +42,7 @@ public final class RunningHash {
         return hash;
     }
 
-    /** Over some values of SQLite's. */
+    /** Adds SQLite values to a hash. */
     public static long foldValues(long before, @Nullable Object... values) {
         long hash = before;
         for (Object value : values) {

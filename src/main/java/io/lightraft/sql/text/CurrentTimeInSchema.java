@@ -5,9 +5,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the current time and the local zone, as far as they are written out ('now', or no time at all), where a
- * definition needs functions of the row alone: in an index, a CHECK, a generated column. SQLite's own functions notice
- * that when they run; those that take their place can't.
+ * Finds uses of the current time or the local time zone in an index, a CHECK or a generated column, which may depend
+ * only on the row. It finds only those that are written out: 'now', or no time argument at all. SQLite's own date
+ * functions notice this when they run, but Lightraft's replacements can't.
  */
 final class CurrentTimeInSchema {
 
@@ -21,8 +21,9 @@ final class CurrentTimeInSchema {
     private CurrentTimeInSchema() {}
 
     /**
+     * Returns why a definition is refused, or null if it is fine.
+     *
      * @param tokens of a CREATE or ALTER statement
-     * @return what is wrong with it, or null
      */
     static @Nullable String complaint(List<Token> tokens) {
         String text = withoutDefaults(tokens);
@@ -33,7 +34,7 @@ final class CurrentTimeInSchema {
                 : null;
     }
 
-    /** A DEFAULT may well be the current time. */
+    /** Returns the text without its DEFAULT clauses, which are allowed to use the current time. */
     private static String withoutDefaults(List<Token> tokens) {
         StringBuilder text = new StringBuilder();
         int depth = 0;

@@ -9,56 +9,67 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What each pragma comes to in a cluster. Those that change what statements mean are in {@link Setting}. Those that would
- * only tune a connection are accepted, as libraries send them with every connection, and answer what is true. Unknown ones do nothing, as in SQLite. A pragma that sets something is
- * never given to SQLite as it is, where preparing it would already set it.
+ * Decides what each pragma does in a cluster. Pragmas that change the meaning of statements are in {@link Setting}.
+ * Those that would only tune a connection are accepted, as libraries send them on every connection, but report the real
+ * value. Unknown ones do nothing, as in SQLite. A pragma that sets something never goes to SQLite unchanged, because
+ * preparing it would already set it.
  */
 final class Pragmas {
 
-    /** Answer from the schema and the data alone, so equally on every node. An argument only says what about. */
+    /**
+     * Pragmas that read only the schema and the data, so all nodes answer alike. An argument only picks the subject.
+     */
     private static final Set<String> OF_THE_DATA = words("""
             table_info table_xinfo index_list index_info index_xinfo foreign_key_list
             foreign_key_check""");
 
-    /** Tell of this node's file or build. An argument only says what about. */
+    /** Pragmas that report on this node's file or SQLite build. An argument only picks the subject. */
     private static final Set<String> OF_THE_NODE = words("""
             table_list database_list collation_list function_list module_list pragma_list
             compile_options integrity_check quick_check""");
 
-    /** Answer also when they are set: with what is in force then. */
+    /** Pragmas that return the current value even when they are given a new one. */
     private static final Set<String> ANSWERING_WHEN_SET = words("""
             analysis_limit busy_timeout freelist_count hard_heap_limit journal_mode
             journal_size_limit locking_mode max_page_count mmap_size page_count secure_delete
             soft_heap_limit threads wal_autocheckpoint""");
 
-    /** Answer without an argument, and are silent with one. */
+    /** Pragmas that return a value without an argument, and nothing with one. */
     private static final Set<String> SILENT_WHEN_SET = words("""
             auto_vacuum automatic_index cache_size cache_spill cell_size_check checkpoint_fullfsync
             count_changes default_cache_size empty_result_callbacks encoding full_column_names
             fullfsync page_size read_uncommitted schema_version short_column_names synchronous
             temp_store temp_store_directory trusted_schema""");
 
-    /** Do nothing, and answer: nodes make their checkpoints themselves, and statistics have to be equal on all. */
+    /**
+     * Pragmas that do nothing but return a fixed answer. Nodes make their own checkpoints, and statistics must be equal
+     * on all nodes.
+     */
     private static final Map<String, String> WITHOUT_EFFECT = Map.of(
             "optimize", "SELECT NULL AS optimize WHERE 0",
             "wal_checkpoint", "SELECT 0 AS busy, 0 AS log, 0 AS checkpointed");
 
-    /** SQLite counts what others have changed since a connection was opened, and each statement may get another one. */
+    /**
+     * The query that replaces PRAGMA data_version. SQLite's own value is per connection, and each statement may get a
+     * different connection.
+     */
     private static final String DATA_VERSION =
             "SELECT last_sql_index AS data_version FROM main." + SqlText.RESERVED_PREFIX + "_state";
 
     private static final Set<String> IN_THE_FILE = Set.of("user_version", "application_id");
     private static final Set<String> ON = Set.of("on", "yes", "true");
 
-    /** What may stand behind a name: {@code n} for a word, {@code 1} for a number. */
+    /** The forms that may follow a pragma's name, with {@code n} for a word and {@code 1} for a number. */
     private static final Pattern ARGUMENT = Pattern.compile("(==?([+-]?1|n)|\\(([+-]?1|n)\\))?");
 
-    /** With a name that it doesn't know, SQLite only looks at the form. */
+    /** A pragma name that SQLite doesn't know, so that it only checks the syntax. */
     private static final String UNKNOWN = "no_such_pragma";
 
     private Pragmas() {}
 
-    /** @param sql beginning with PRAGMA */
+    /**
+     * @param sql a statement that begins with PRAGMA
+     */
     static SqlText parse(String sql) {
         List<Token> tokens = SqlLexer.tokens(sql).stream()
                 .filter(token -> token.kind() != Token.Kind.SEMICOLON)
@@ -67,7 +78,7 @@ final class Pragmas {
         String schema = qualified ? lower(tokens.get(1)) : "main";
         int at = qualified ? 3 : 1;
         if (tokens.size() <= at) {
-            return SqlText.of(sql, Kind.READ); // a syntax error, in SQLite's words
+            return SqlText.of(sql, Kind.READ); // lets SQLite report the syntax error
         }
         String name = lower(tokens.get(at));
         List<Token> argument = tokens.subList(at + 1, tokens.size());
@@ -77,7 +88,7 @@ final class Pragmas {
         }
         boolean sets = !argument.isEmpty();
         if (!schema.equals("main") && !schema.equals("temp")) {
-            return SqlText.of(sql, Kind.READ); // "unknown database", in SQLite's words
+            return SqlText.of(sql, Kind.READ); // lets SQLite report "unknown database"
         }
         Setting setting = Setting.of(name);
         if (setting != null) {
@@ -115,7 +126,7 @@ final class Pragmas {
         return SqlText.of(sql, Kind.NOTHING);
     }
 
-    /** Whether it answers equally on every node. */
+    /** Whether the pragma gives the same answer on every node. */
     static boolean isOfTheData(String name) {
         return OF_THE_DATA.contains(name.toLowerCase(Locale.ROOT));
     }
@@ -136,7 +147,7 @@ final class Pragmas {
         return form.toString();
     }
 
-    /** As SQLite reads a boolean: a number from 1 on, or a word for yes. */
+    /** Reads a boolean as SQLite does: true is a number of at least 1, or "on", "yes" or "true". */
     private static boolean isOn(List<Token> argument) {
         Token value = argument.get(argument.size() - (argument.get(0).isOther('(') ? 2 : 1));
         String text = lower(value);

@@ -13,40 +13,41 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How large a query becomes when SQLite prepares it. It puts the columns of subqueries and views into the query around
- * them, each as often as it is used there, so that sizes multiply: 25 nested {@code SELECT x + x AS x FROM (…)} come to 33
- * million terms, gigabytes, and SQLite can't be interrupted meanwhile. What is told here is rather too much than too little.
- * A subquery that groups, limits or has DISTINCT stays as it is.
+ * Estimates how large a query becomes when SQLite prepares it. SQLite copies the column expressions of subqueries and
+ * views into the outer query, once for each use, so sizes multiply: 25 nested {@code SELECT x + x AS x FROM (…)} come
+ * to 33 million terms. That takes gigabytes, and SQLite can't be interrupted meanwhile. A subquery with grouping, LIMIT
+ * or DISTINCT is not flattened. The estimate errs on the high side.
  */
 public final class QuerySize {
 
-    /** Terms above which nothing is prepared: some seconds, and 200 bytes for each. */
+    /** The number of terms from which a statement is refused. That many take seconds to prepare, at 200 bytes each. */
     public static final double MAX = 1 << 24;
 
-    /** A view or a column of less can't make much of a statement that is short itself. */
+    /** The size below which a view or a column can't make a short statement large. */
     public static final double SMALL = 30;
 
-    /** What is said of a statement above {@link #MAX}. */
+    /** The error message for a statement that reaches {@link #MAX}. */
     public static final String TOO_LARGE =
             "SQLite would need gigabytes to prepare this: its subqueries or views use each other's columns several times,"
                     + " which multiplies; write WITH name AS MATERIALIZED (...) for one of them, or keep its rows in a table";
 
     /**
-     * A table, view or subquery as the query around it finds it.
+     * A table, view or subquery, as the outer query sees it.
      *
-     * @param terms how many come with it
-     * @param columns how many each stands for, by names in small letters; those that are not named stand for themselves
+     * @param terms how many terms it adds to the outer query
+     * @param columns how many terms each column expands to, by lower-case name; a column that is not listed counts as
+     *     one
      */
     public record Relation(double terms, Map<String, Double> columns) {
 
         static final Relation TABLE = new Relation(0, Map.of());
 
-        /** The most that comes with it, or that a column stands for. */
+        /** Returns the larger of the relation's own terms and those of its largest column. */
         public double largest() {
             return columns.values().stream().mapToDouble(size -> size).reduce(terms, Math::max);
         }
 
-        /** One that is computed by itself: its columns stand for themselves. */
+        /** Returns this relation as it is when SQLite doesn't flatten it: each column counts as one term. */
         private Relation kept() {
             Map<String, Double> ones = new LinkedHashMap<>(columns);
             ones.replaceAll((name, size) -> 1.0);
@@ -63,7 +64,7 @@ public final class QuerySize {
         }
     }
 
-    /** The columns that names may mean at some place. */
+    /** The columns that a name can refer to at some point in a query. */
     private record Scope(@Nullable Scope outer, Map<String, Double> columns) {
 
         double size(String name) {
@@ -96,11 +97,11 @@ public final class QuerySize {
             "COLLATE",
             "DISTINCT");
 
-    /** SQLite itself takes no more. */
+    /** The deepest nesting of queries that SQLite itself accepts. */
     private static final int MAX_DEPTH = 1_000;
 
     private final List<Token> tokens;
-    /** The token that closes a parenthesis, for each that opens one. */
+    /** For the index of each opening parenthesis, the index of the closing one. */
     private final int[] closes;
 
     private final Function<String, @Nullable Relation> schema;
@@ -122,16 +123,16 @@ public final class QuerySize {
     }
 
     /**
-     * How large a query becomes, in expressions, of which SQLite needs some 200 bytes for each.
+     * Estimates the size of a query in terms. SQLite needs about 200 bytes for each.
      *
-     * @param schema what is known of a view or table, by its name in small letters; null for an ordinary table
+     * @param schema looks up a view or table by its lower-case name; returns null for an ordinary table
      */
     public static double of(String sql, Function<String, @Nullable Relation> schema) {
         QuerySize size = new QuerySize(sql, schema);
         return size.statement(0, size.tokens.size(), Map.of());
     }
 
-    /** The most that it could be of a text of such a length, without a closer look and without views. */
+    /** Returns a quick upper bound for the size, from the text's length and its number of SELECTs. Ignores views. */
     public static double atMost(String sql) {
         int queries = 0;
         for (int i = sql.length() - SELECT.length(); i >= 0; i--) {
@@ -142,10 +143,10 @@ public final class QuerySize {
     }
 
     /**
-     * What is worth to be known of a view or table.
+     * Estimates the sizes of a view, or of a table's generated columns.
      *
-     * @param create the statement that makes it
-     * @return null for one whose columns all stand for themselves
+     * @param create the statement that creates the view or table
+     * @return null if every column counts as one term
      */
     public static @Nullable Relation ofCreated(String create, Function<String, @Nullable Relation> schema) {
         QuerySize size = new QuerySize(create, schema);
@@ -181,11 +182,11 @@ public final class QuerySize {
         return columns.isEmpty() ? null : new Relation(0, columns);
     }
 
-    /** The size of all that stands there, queries or not. */
+    /** Returns the size of all statements in a range of tokens, whether they are queries or not. */
     private double statement(int from, int to, Map<String, Relation> known) {
         int query = find(from, to, Set.of("WITH", "SELECT"));
         if (query == to) {
-            // What stands behind UPDATE … FROM, CREATE INDEX … ON and ALTER TABLE is about the columns of those tables.
+            // In UPDATE … FROM, CREATE INDEX … ON and ALTER TABLE, names refer to the columns of those tables.
             String before = isWord(from, "UPDATE") ? "FROM" : isWord(from, "ALTER") ? "TABLE" : "ON";
             int source = find(from, to, Set.of(before));
             Scope scope = new Scope(null, new HashMap<>());
@@ -288,7 +289,7 @@ public final class QuerySize {
         return isKept(from, to) ? query.kept() : query;
     }
 
-    /** The place where the name begins that a column is given, if it is. */
+    /** Returns the index where a result column's alias begins, or {@code to} if it has none. */
     private int alias(int from, int to) {
         int as = find(from, to, Set.of("AS"));
         boolean named = as == to
@@ -312,7 +313,7 @@ public final class QuerySize {
         return false;
     }
 
-    /** Adds the columns of what stands behind FROM, and gives the terms of all. */
+    /** Adds the columns of a FROM clause's tables to the scope, and returns the terms of the whole clause. */
     private double sources(int from, int to, Map<String, Relation> known, Scope scope) {
         double terms = 0;
         boolean expected = true;
@@ -391,7 +392,7 @@ public final class QuerySize {
         return at < tokens.size() ? tokens.get(at).text().toLowerCase(Locale.ROOT) : "";
     }
 
-    /** The names in a list in parentheses, as behind the name of a view. */
+    /** Returns the names in a parenthesized list, such as the column list of a view. */
     private List<String> names(int open) {
         List<String> names = new ArrayList<>();
         for (int i = open + 1; i < closes[open]; i++) {
@@ -402,7 +403,7 @@ public final class QuerySize {
         return names;
     }
 
-    /** The first of some words that stands in no parentheses; {@code to} if there is none. */
+    /** Returns the index of the first of the words that is outside parentheses, or {@code to} if there is none. */
     private int find(int from, int to, Set<String> words) {
         int at = from;
         while (at < to && !words.contains(word(at))) {
@@ -419,7 +420,7 @@ public final class QuerySize {
         return Math.min(at, to);
     }
 
-    /** The place behind a token, or behind all that is in parentheses. */
+    /** Returns the index after a token. For an opening parenthesis, that is the index after the closing one. */
     private int next(int at) {
         return tokens.get(at).isOther('(') ? closes[at] + 1 : at + 1;
     }

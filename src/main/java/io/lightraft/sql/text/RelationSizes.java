@@ -16,8 +16,10 @@ public final class RelationSizes implements Function<String, @Nullable Relation>
     private double largest;
 
     /**
-     * @param others that are there as well
-     * @param definitions the statements that make them, by their names
+     * Measures the given views and tables.
+     *
+     * @param others sizes to fall back on for other names; may be null
+     * @param definitions the CREATE statements, by name
      */
     public RelationSizes(@Nullable RelationSizes others, Map<String, String> definitions) {
         this.others = others;
@@ -38,7 +40,7 @@ public final class RelationSizes implements Function<String, @Nullable Relation>
         largest = relation == null ? largest : Math.max(largest, relation.largest());
     }
 
-    /** The most that comes with one of them, or that a column stands for. */
+    /** Returns the largest size of any of the relations or their columns. */
     public double largest() {
         return largest;
     }
@@ -50,7 +52,7 @@ public final class RelationSizes implements Function<String, @Nullable Relation>
             return others == null ? null : others.apply(name);
         }
         if (!known.containsKey(name)) {
-            known.put(name, null); // in case that it is about itself
+            known.put(name, null); // ends the recursion if the definition refers to itself
             known.put(name, QuerySize.ofCreated(definition, this));
         }
         return known.get(name);

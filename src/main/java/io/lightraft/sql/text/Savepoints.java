@@ -5,10 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is open of a transaction: first what has opened it, BEGIN or a savepoint, then the savepoints in it. Not
- * thread-safe.
+ * The savepoint stack of a transaction. At the bottom is the BEGIN or savepoint that opened it. Not thread-safe.
  *
- * @param <S> a state that comes back when what has happened since is undone
+ * @param <S> a state that is saved with each savepoint, and restored by a rollback to it
  */
 public final class Savepoints<S extends @Nullable Object> {
 
@@ -20,22 +19,22 @@ public final class Savepoints<S extends @Nullable Object> {
         return open.isEmpty();
     }
 
-    /** Whether a statement ends the transaction, as RELEASE of the savepoint does that opened it. */
+    /** Whether a statement ends the transaction: COMMIT, ROLLBACK, or RELEASE of the savepoint that opened it. */
     public boolean isEndedBy(TransactionControl control) {
         return control.ends() || control.kind() == TransactionControl.Kind.RELEASE && last(control.savepoint()) == 0;
     }
 
     /**
-     * Follows a statement that succeeded.
+     * Updates the stack after a successful statement.
      *
-     * @param now the state
-     * @return the state behind it
+     * @param now the current state
+     * @return the state after the statement
      */
     public S follow(TransactionControl control, S now) {
         int at = last(control.savepoint());
         return switch (control.kind()) {
             case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY -> {
-                S state = undo(0, now); // one that was lost, and that nobody has ended
+                S state = undo(0, now); // rolls back an earlier transaction that was lost and never ended
                 open.clear();
                 open.add(new Savepoint<>("", state));
                 yield state;
@@ -58,8 +57,8 @@ public final class Savepoints<S extends @Nullable Object> {
         };
     }
 
-    /** Follows a statement that succeeded, where there is no state to keep. */
-    @SuppressWarnings("NullAway") // S may be null, but it doesn't see that
+    /** Updates the stack after a successful statement, for callers that keep no state. */
+    @SuppressWarnings("NullAway") // S may be null, but NullAway doesn't see that
     public void follow(TransactionControl control) {
         follow(control, null);
     }

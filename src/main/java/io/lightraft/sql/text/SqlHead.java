@@ -5,19 +5,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the first words of a statement say about it: enough to apply it, at the cost of a few tokens.
+ * What the first words of a statement say about it. That is enough to apply it, and takes only a few tokens to read.
  *
- * @param verb the first word, or the first behind the queries of a WITH, in upper case; empty if there is none
- * @param word before the table's name, in upper case: TABLE, INDEX, VIEW or TRIGGER where that is made, changed or dropped
- * @param table what is written to or defined, without quotes; null where the first words don't tell
- * @param temporary whether that is in the database of the connection alone
+ * @param verb the first word, or the first after a WITH clause, in upper case; empty if there is none
+ * @param word the keyword before the name, in upper case: TABLE, INDEX, VIEW or TRIGGER in a CREATE, ALTER or DROP
+ * @param table the name of the object that is written to or defined, without quotes; null if the first words lack it
+ * @param temporary whether that object is in the connection's temp database
  */
 public record SqlHead(String verb, String word, @Nullable String table, boolean temporary) {
 
     private static final Set<String> WRITES_ROWS = Set.of("INSERT", "REPLACE", "UPDATE", "DELETE");
     private static final Set<String> BEHIND_WITH = Set.of("SELECT", "VALUES", "INSERT", "REPLACE", "UPDATE", "DELETE");
     private static final Set<String> CHANGES_SCHEMA = Set.of("CREATE", "ALTER", "DROP", "ANALYZE");
-    /** The words behind which the name stands. Most of them may be names as well. */
+    /** The keywords that come right before the name. Most of them can also be names themselves. */
     private static final Set<String> BEFORE_NAME = Set.of("INTO", "FROM", "TABLE", "INDEX", "VIEW", "TRIGGER");
 
     public static SqlHead of(String sql) {
@@ -77,12 +77,12 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
         return token.text().toUpperCase(Locale.ROOT);
     }
 
-    /** Whether SQLite sets changes() for it; after others it is what it was. */
+    /** Whether SQLite sets changes() for this statement. Other statements leave it unchanged. */
     public boolean countsRows() {
         return WRITES_ROWS.contains(verb);
     }
 
-    /** Whether it changes the schema, or what the planner knows of the tables. */
+    /** Whether the statement changes the schema or the query planner's statistics. */
     public boolean changesSchema() {
         return CHANGES_SCHEMA.contains(verb)
                 || isSchemaTable()

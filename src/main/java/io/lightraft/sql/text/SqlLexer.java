@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts SQL text into tokens as SQLite's own tokenizer does, as far as quotes, comments, names and parameters go. It
- * never fails: what is left open runs to the end of the text, and SQLite will say what is wrong with it.
+ * Splits SQL text into tokens. It treats quotes, comments, names and parameters as SQLite's own tokenizer does. It
+ * never fails: an unclosed quote or comment runs to the end of the text, and SQLite reports any error later.
  */
 public final class SqlLexer {
 
@@ -87,7 +87,7 @@ public final class SqlLexer {
         }
     }
 
-    /** Goes from one quote behind the other; a doubled quote stands for itself. */
+    /** Moves from an opening quote to just after the closing one. A doubled quote is an escaped quote. */
     private void quoted(char quote) {
         at++;
         while (at < text.length()) {
@@ -125,7 +125,7 @@ public final class SqlLexer {
         return token(letters > 0 ? Token.Kind.PARAMETER : Token.Kind.OTHER, start);
     }
 
-    /** Passes over an element of an array in Tcl, {@code $a(b)}: up to the parenthesis, or to a space. */
+    /** Skips the index of a Tcl array parameter, {@code $a(b)}, up to the closing parenthesis or a space. */
     private void suffix() {
         do {
             at++;

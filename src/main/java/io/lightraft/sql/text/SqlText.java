@@ -9,17 +9,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the text of one statement tells, found out once, on the node that was given it: whether it writes, and whether it
- * may run at all. What is refused here never becomes an entry; whoever applies an entry runs what it says.
+ * The classified text of one statement: whether it writes, and whether it may run at all. That is decided once, on the
+ * node that received it. A refused statement never becomes an entry, as nodes apply entries without these checks.
  *
- * <p>There is a rule for what people type, and for accidents that would stop every node. Against ingenuity there are
- * permissions and limits.
+ * <p>The checks cover what people normally type, and accidents that would stop every node. Permissions and limits guard
+ * against deliberate misuse.
  *
- * @param sql to be given to SQLite
- * @param setting what a {@link Kind#SETTING} sets, null for others
- * @param on what it is set to
- * @param refusal why a {@link Kind#REFUSED} is; else empty
- * @param code for the refusal
+ * @param sql the text to give to SQLite
+ * @param setting what a {@link Kind#SETTING} sets; null for other kinds
+ * @param on the new value of the setting
+ * @param refusal why a {@link Kind#REFUSED} statement is refused; otherwise empty
+ * @param code the error code of the refusal
  */
 public record SqlText(
         String sql,
@@ -34,11 +34,11 @@ public record SqlText(
     public enum Kind {
         /** Goes through the log. */
         WRITE,
-        /** The same, but what it makes is gone when its transaction or request ends. */
+        /** A write that creates a temporary object, which is gone when its transaction or request ends. */
         TEMPORARY,
         /** Only reads. */
         READ,
-        /** Only reads, and its answer may differ from node to node, so that it can't be part of an entry. */
+        /** Only reads, but its answer may differ from node to node, so it can't be part of an entry. */
         LOCAL_READ,
         /** Sets something for the session. */
         SETTING,
@@ -49,14 +49,14 @@ public record SqlText(
         REFUSED
     }
 
-    /** Names that begin so belong to Lightraft. */
+    /** The prefix of the names that are reserved for Lightraft. */
     public static final String RESERVED_PREFIX = "_lightraft";
 
     private static final String SECRETS = RESERVED_PREFIX + "_registry";
 
     private static final String PRAGMA = "pragma_";
 
-    /** Functions that fail on every node. SQLite refuses to write a file anew whose definitions have one. */
+    /** Functions that are disabled on every node. SQLite refuses to rebuild a file whose definitions use one. */
     private static final Set<String> CLOSED = Set.of("load_extension", "fts3_tokenizer");
 
     /** Functions and tables that answer differently on each node. */
@@ -69,13 +69,13 @@ public record SqlText(
     }
 
     static SqlText setting(Setting setting, boolean on) {
-        // This one is between the session and its node: a node that it was set on could not write any more.
+        // query_only is handled at the session's node. Setting it on a node's writer would stop that node from writing.
         String value = setting == Setting.QUERY_ONLY ? "" : " = " + (on ? 1 : 0);
         String sql = "PRAGMA " + setting.pragma() + value;
         return new SqlText(sql, Kind.SETTING, SqlHead.of(sql), TransactionControl.NOTHING, setting, on, "", 0);
     }
 
-    /** One that SQLite would have run. */
+    /** Creates a statement that Lightraft refuses, although SQLite would run it. */
     public static SqlText refused(String sql, String why) {
         return refused(sql, SqlErrors.REFUSED, why);
     }
@@ -90,8 +90,8 @@ public record SqlText(
     }
 
     /**
-     * Whether a statement could read the hashes of passwords. SQLite takes a text in quotes for a table's name as well, and
-     * virtual tables find theirs within one.
+     * Whether a statement could read the password hashes. It searches string literals too: SQLite accepts one as a
+     * table name, and virtual tables take table names from them.
      */
     public static boolean namesSecrets(String sql) {
         for (int i = sql.indexOf('_'); i >= 0; i = sql.indexOf('_', i + 1)) {
@@ -102,7 +102,11 @@ public record SqlText(
         return false;
     }
 
-    /** @param given one statement, without what stands around it */
+    /**
+     * Classifies a statement.
+     *
+     * @param given one statement, without surrounding whitespace or a final semicolon
+     */
     public static SqlText parse(String given) {
         if (given.indexOf('\0') >= 0) {
             return refused(
@@ -114,7 +118,7 @@ public record SqlText(
         TransactionControl control = TransactionControl.parse(given);
         String reserved = name != null ? name.text() : table != null ? table : control.text();
         if (reserved.regionMatches(true, 0, RESERVED_PREFIX, 0, RESERVED_PREFIX.length())) {
-            // A dump of a node's own file has them among the user's tables.
+            // A dump of a node's own file has Lightraft's tables among the user's, so their statements are skipped.
             return reserved.equals(table)
                             && (head.verb().equals("CREATE") || head.verb().equals("INSERT"))
                     ? of(given, Kind.NOTHING)
@@ -155,7 +159,7 @@ public record SqlText(
                         sql,
                         head.verb() + " is not available: another file would exist on one node only; load its rows with"
                                 + " INSERT statements");
-            // Scripts have it in their midst, and nothing relies on it: freed pages are used again by themselves.
+            // Scripts contain VACUUM, but nothing relies on it: SQLite reuses free pages anyway.
             case "VACUUM" ->
                 SqlLexer.tokens(sql).stream().anyMatch(token -> token.isWord("INTO"))
                         ? refused(sql, "VACUUM INTO is not available: the file would be one node's; take a backup")

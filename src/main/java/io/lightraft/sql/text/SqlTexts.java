@@ -8,13 +8,13 @@ public final class SqlTexts {
 
     private static final int MAX_KNOWN = 500;
 
-    /** Longer ones hold their values, and are hardly sent twice. */
+    /** The longest text that is cached. Longer ones contain literal values, and are rarely sent twice. */
     private static final int MAX_KNOWN_CHARS = 4_000;
 
     private final ConcurrentLruCache<String, List<SqlText>> known =
             new ConcurrentLruCache<>(MAX_KNOWN, SqlTexts::parse);
 
-    /** The statements in what a client sent as one text; none if there is nothing to run. */
+    /** Returns the statements in a client's SQL string. The list is empty if there is nothing to run. */
     public List<SqlText> statements(String text) {
         return text.length() <= MAX_KNOWN_CHARS ? known.get(text) : parse(text);
     }

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Finds where statements end, in text that comes a character at a time: at each semicolon outside of quotes and
- * comments, but within CREATE TRIGGER only at one that follows an END that itself follows a semicolon. This is the rule
- * of SQLite's own sqlite3_complete(), with EXPLAIN QUERY PLAN added. Bytes of UTF-8 do as well as characters.
+ * Finds where statements end, in text that arrives one character at a time. A semicolon outside quotes and comments
+ * ends a statement. Within CREATE TRIGGER, only the last semicolon of {@code ; END ;} does. This is the rule of
+ * SQLite's own sqlite3_complete(), with EXPLAIN QUERY PLAN added. It works on UTF-8 bytes as well as on characters.
  */
 public final class StatementScanner {
 
@@ -22,13 +22,13 @@ public final class StatementScanner {
         QUOTES,
         PARAMETER,
         COLON_IN_PARAMETER,
-        /** Of an element of an array in Tcl, {@code $a(b)}: quotes and semicolons mean nothing there. */
+        /** In the index of a Tcl array parameter, {@code $a(b)}, where quotes and semicolons mean nothing. */
         SUFFIX,
         ESCAPE,
         ESCAPE_SEQUENCE
     }
 
-    /** What the words so far can still become. */
+    /** The kind of statement that the words so far can still become. */
     private enum Form {
         START,
         EXPLAIN,
@@ -55,13 +55,13 @@ public final class StatementScanner {
     private final StringBuilder word = new StringBuilder();
     private int closingQuote;
     private boolean inWord;
-    /** Whether the parameter at hand has a name so far. */
+    /** Whether the current parameter has a name yet. */
     private boolean named;
 
     private boolean begun;
     private boolean ended;
 
-    /** The statements of a text, without their final semicolons; empty ones and mere comments are left out. */
+    /** Splits a text into statements, without their final semicolons. Drops those that are empty or only a comment. */
     public static List<String> split(String text) {
         List<String> statements = new ArrayList<>();
         StatementScanner scanner = new StatementScanner();
@@ -81,7 +81,7 @@ public final class StatementScanner {
         return statements;
     }
 
-    /** Puts a semicolon behind a statement, on a line of its own behind a comment that runs to the end. */
+    /** Appends a semicolon to a statement. It goes on a new line if the statement ends in a line comment. */
     public static String terminated(String sql) {
         StatementScanner scanner = new StatementScanner();
         sql.chars().forEach(scanner::endsAt);
@@ -120,12 +120,12 @@ public final class StatementScanner {
         return ended;
     }
 
-    /** Whether there is more than space and comments since the last statement, or in the one that has just ended. */
+    /** Whether the current statement, or the one that just ended, has more than whitespace and comments. */
     public boolean hasBegun() {
         return begun || place == Place.DASH || place == Place.SLASH;
     }
 
-    /** Whether a comment is open that an asterisk and a slash have to end. */
+    /** Whether a block comment is still open. */
     public boolean isWithinComment() {
         return place == Place.BLOCK_COMMENT || place == Place.STAR_IN_COMMENT;
     }
@@ -135,7 +135,7 @@ public final class StatementScanner {
             named = true;
             place = Place.PARAMETER;
         } else if (c == ':') {
-            // A single one begins another parameter.
+            // A single colon begins another parameter.
             place = place == Place.PARAMETER ? Place.COLON_IN_PARAMETER : Place.PARAMETER;
         } else if (c == '(' && named && place == Place.PARAMETER) {
             place = Place.SUFFIX;
@@ -175,7 +175,7 @@ public final class StatementScanner {
         }
         switch (c) {
             case ' ', '\t', '\n', '\u000B', '\f', '\r', '\uFEFF' -> {}
-            case '\u001B' -> place = Place.ESCAPE; // what an arrow key sends, [A say, would open a quoted name
+            case '\u001B' -> place = Place.ESCAPE; // otherwise an arrow key's [A would open a quoted name
             case '-', '/' -> place = c == '-' ? Place.DASH : Place.SLASH;
             case '$', ':', '@', '#' -> {
                 significant();

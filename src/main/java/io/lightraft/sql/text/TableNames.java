@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds names in a statement, also those in single quotes, which SQLite takes for names where a table or module is to come. */
+/** Finds names in a statement. That includes single-quoted text where SQLite expects a table or a module. */
 final class TableNames {
 
     private static final Set<String> BEFORE_TABLE = Set.of("FROM", "JOIN", "INTO", "UPDATE", "USING");
 
-    /** The words behind which a comma separates no tables. */
+    /** The keywords after which a comma no longer separates tables. */
     private static final Set<String> AFTER_TABLES = Set.of(
             "SELECT",
             "VALUES",

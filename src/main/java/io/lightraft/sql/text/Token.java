@@ -3,9 +3,9 @@ package io.lightraft.sql.text;
 /**
  * A piece of SQL text.
  *
- * @param source the whole text; nothing is copied out of it until it is asked for, as a text may have millions of pieces
- * @param start offset of its first character
- * @param end offset behind its last character
+ * @param source the whole text; a token copies from it only on demand, as a text may have millions of tokens
+ * @param start the offset of its first character
+ * @param end the offset after its last character
  */
 public record Token(Kind kind, String source, int start, int end) {
 
@@ -14,7 +14,7 @@ public record Token(Kind kind, String source, int start, int end) {
         WORD,
         /** A name in double quotes, back quotes or brackets. */
         QUOTED,
-        /** Text in single quotes; SQLite takes it for a name where only a name fits. */
+        /** Text in single quotes. SQLite treats it as a name where only a name is allowed. */
         STRING,
         /** {@code ?}, {@code ?N}, {@code :name}, {@code @name}, {@code $name}. */
         PARAMETER,
@@ -23,7 +23,7 @@ public record Token(Kind kind, String source, int start, int end) {
         OTHER
     }
 
-    /** The text of the token; of {@link Kind#QUOTED} and {@link Kind#STRING} what is between the quotes. */
+    /** Returns the token's text, without the quotes for {@link Kind#QUOTED} and {@link Kind#STRING}. */
     public String text() {
         if (kind != Kind.QUOTED && kind != Kind.STRING) {
             return source.substring(start, end);
@@ -35,7 +35,7 @@ public record Token(Kind kind, String source, int start, int end) {
         return open == '[' ? inner : inner.replace("" + open + open, "" + open);
     }
 
-    /** The other way round: a name as it has to be written, whatever is in it. */
+    /** Quotes a name for use in SQL, whatever characters it contains. */
     public static String quoted(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
@@ -52,7 +52,7 @@ public record Token(Kind kind, String source, int start, int end) {
         return kind == Kind.WORD || kind == Kind.QUOTED;
     }
 
-    /** Whether a name begins so, in any case of its letters. */
+    /** Whether the name starts with the prefix, ignoring case and an opening quote. */
     public boolean startsWith(String prefix) {
         return source.regionMatches(true, kind == Kind.WORD ? start : start + 1, prefix, 0, prefix.length());
     }

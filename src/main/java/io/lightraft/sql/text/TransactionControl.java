@@ -6,29 +6,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a statement does to its session's transaction: begin or end it, or a savepoint.
+ * What a statement does to its session's transaction: begin or end it, or work on a savepoint.
  *
- * @param text the name of a savepoint, as it was typed; else empty
+ * @param text the name of the savepoint, as it was typed; empty if there is none
  */
 public record TransactionControl(Kind kind, String text) {
 
     private static final String NAME = "(?!TO\\b)[^ !]+";
     private static final String TRANSACTION = "( TRANSACTION( " + NAME + ")?)?";
 
-    /** Each with its grammar. */
+    /** The kinds of control statement, each with its grammar. */
     public enum Kind {
-        /** Never writes. libSQL has it, SQLite hasn't. */
+        /** Begins a transaction that never writes. This is libSQL's syntax, not SQLite's. */
         BEGIN_READONLY("BEGIN( TRANSACTION)? READONLY"),
-        /** Takes its snapshot and the right to write when they are needed. */
+        /** Begins a transaction that takes its snapshot and the write lock only when it needs them. */
         BEGIN("BEGIN( DEFERRED)?" + TRANSACTION),
-        /** Has to have the right to write from the start. */
+        /** Begins a transaction that takes the write lock at once. */
         BEGIN_IMMEDIATE("BEGIN (IMMEDIATE|EXCLUSIVE)" + TRANSACTION),
         COMMIT("(COMMIT|END)" + TRANSACTION),
         ROLLBACK("ROLLBACK" + TRANSACTION),
         SAVEPOINT("SAVEPOINT " + NAME),
         RELEASE("RELEASE( SAVEPOINT)? " + NAME),
         ROLLBACK_TO("ROLLBACK" + TRANSACTION + " TO( SAVEPOINT)? " + NAME),
-        /** Anything else, also what only begins as one of these: SQLite will say what is wrong with it. */
+        /** Any other statement, including a malformed control statement, for which SQLite reports the error. */
         NONE(".*");
 
         private final Pattern form;
@@ -47,7 +47,7 @@ public record TransactionControl(Kind kind, String text) {
     public static TransactionControl parse(String sql) {
         Token first = new SqlLexer(sql).next();
         if (first == null || !FIRST_WORDS.matcher(upperCase(first)).matches()) {
-            return NOTHING; // without a look at the rest, which may be long
+            return NOTHING; // without reading the rest, which may be long
         }
         Token[] tokens = SqlLexer.tokens(sql).stream()
                 .filter(token -> token.kind() != Token.Kind.SEMICOLON)
@@ -61,7 +61,7 @@ public record TransactionControl(Kind kind, String text) {
         return new TransactionControl(kind, named ? tokens[tokens.length - 1].text() : "");
     }
 
-    /** A quoted name as any name, and what is no word at all as an exclamation mark. */
+    /** Normalizes a token for matching: a word to upper case, a quoted name to "name", anything else to "!". */
     private static String upperCase(Token token) {
         return switch (token.kind()) {
             case WORD -> token.text().toUpperCase(Locale.ROOT);
@@ -70,22 +70,22 @@ public record TransactionControl(Kind kind, String text) {
         };
     }
 
-    /** SAVEPOINT and what goes with it, inside a transaction. */
+    /** Whether the statement is a SAVEPOINT, RELEASE or ROLLBACK TO. */
     public boolean isSavepoint() {
         return !text.isEmpty();
     }
 
-    /** The savepoint's name, equal for names that are the same to SQLite: the case of ASCII letters doesn't count. */
+    /** Returns the savepoint's name with ASCII letters in lower case, since SQLite ignores their case. */
     public String savepoint() {
         return CAPITALS.matcher(text).replaceAll(some -> some.group().toLowerCase(Locale.ROOT));
     }
 
-    /** Whether it begins a transaction where there is none. */
+    /** Whether the statement begins a transaction if none is open. */
     public boolean opens() {
         return isBegin() || kind == Kind.SAVEPOINT;
     }
 
-    /** Whether it ends a transaction, however that began. */
+    /** Whether the statement is a COMMIT or ROLLBACK, which ends a transaction however it began. */
     public boolean ends() {
         return kind == Kind.COMMIT || kind == Kind.ROLLBACK;
     }

@@ -7,18 +7,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A virtual table that a dump writes directly into the schema, as {@code .dump} and {@code .recover} do. Its own tables
- * follow in the dump. Nothing else may be written there.
+ * A virtual table that a dump inserts directly into the schema table, as {@code .dump} and {@code .recover} do. Its
+ * shadow tables follow in the dump. No other write to the schema table is allowed.
  *
- * @param name of the virtual table
- * @param definition its CREATE VIRTUAL TABLE
+ * @param name the name of the virtual table
+ * @param definition its CREATE VIRTUAL TABLE statement
  */
 public record VirtualTableRow(String name, String definition) {
 
     private static final List<String> COLUMNS = List.of("type", "name", "tbl_name", "rootpage", "sql");
     private static final Set<String> SCHEMA = Set.of("sqlite_schema", "sqlite_master");
 
-    /** Null when the statement is anything else. */
+    /** Parses an INSERT of a virtual table into the schema table. Returns null for any other statement. */
     public static @Nullable VirtualTableRow of(String sql) {
         List<Token> tokens = SqlLexer.tokens(sql);
         int at = 3;
@@ -54,7 +54,7 @@ public record VirtualTableRow(String name, String definition) {
         return fits ? new VirtualTableRow(name, definition) : null;
     }
 
-    /** As SQLite itself writes it there: it reads no more than that, and would find the schema damaged. */
+    /** Whether a definition has the form that SQLite itself stores. With any other, SQLite finds the schema corrupt. */
     private static boolean isDefinition(String definition, String name) {
         List<Token> tokens = SqlLexer.tokens(definition);
         return definition.regionMatches(true, 0, "CREATE VIRTUAL TABLE ", 0, 21)

@@ -9,19 +9,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Keeps Lightraft's own tables out of what a statement finds in the schema: an application that counts some takes the
- * database for one that is set up already, and tools that list them puzzle people. So the name of each table that tells of
- * others is given to a query that leaves them out; to SQLite such names go before those of tables.
+ * Hides Lightraft's own tables from statements that read the schema. Otherwise an application that counts tables would
+ * think that the database is already set up, and tools that list them would puzzle people. Each table that lists other
+ * tables is shadowed by a WITH query of the same name, which SQLite prefers and which leaves Lightraft's tables out.
  */
 final class VisibleSchema {
 
     /**
-     * Of sqlite_schema, where 1 tells a table from a view. On which page a table begins is another thing on a node whose file
-     * was made small, and so would be what a write stores of it.
+     * The visible columns of sqlite_schema. The rootpage is 1 for a table and 0 for a view. The real page differs on a
+     * node whose file was shrunk, so a write that stored it would differ too.
      */
     private static final String SCHEMA_COLUMNS = "type, name, tbl_name, CAST(min(rootpage, 1) AS INT) AS rootpage, sql";
 
-    /** Lists the tables in the order in which the connection came to know them, which a write must not depend on. */
+    /**
+     * This table's rows need sorting. It lists tables in the order in which the connection learned of them, which a
+     * write must not depend on.
+     */
     private static final String BROKEN_KEYS = "pragma_foreign_key_check";
 
     private static final Map<String, String> QUERIES = Map.of(
@@ -42,7 +45,7 @@ final class VisibleSchema {
             BROKEN_KEYS,
             "main.pragma_foreign_key_check WHERE \"table\"");
 
-    /** What each of these names begins with, up to its first underscore. */
+    /** The start of each of these names, up to its first underscore. */
     private static final Set<String> BEGINNINGS = QUERIES.keySet().stream()
             .map(name -> name.substring(0, name.indexOf('_')))
             .collect(Collectors.toSet());
@@ -51,12 +54,12 @@ final class VisibleSchema {
             " \\w+ AS \\(SELECT (\\*|" + Pattern.quote(SCHEMA_COLUMNS) + ")(, rowid)? FROM \\S+ WHERE \\S+ NOT GLOB '"
                     + SqlText.RESERVED_PREFIX + "\\*'( ORDER BY 1, 2, 3, 4 LIMIT -1)?\\),?");
 
-    /** What is kept or explained would show the change. */
+    /** Statements that are not rewritten, because their stored definition or their plan would show the change. */
     private static final Set<String> LEFT_ALONE = Set.of("VIEW", "TRIGGER", "EXPLAIN");
 
     private VisibleSchema() {}
 
-    /** As somebody wrote it, who would not know the statement again. */
+    /** Undoes {@link #in} for display, as the author would not recognize the rewritten statement. */
     static String out(String sql) {
         String without = ADDED.matcher(sql).replaceAll("");
         return without.equals(sql)
@@ -64,7 +67,10 @@ final class VisibleSchema {
                 : without.replaceFirst("\\bWITH (?i)(?=SELECT|VALUES|INSERT|REPLACE|UPDATE|DELETE)", "");
     }
 
-    /** Each statement is asked this, of megabytes, too, and hardly any has such a name. */
+    /**
+     * A quick test whether a statement may name a schema table. It runs on every statement, even on huge ones, and few
+     * have such a name.
+     */
     private static boolean isSuspect(String sql) {
         for (int i = sql.indexOf('_'); i >= 0; i = sql.indexOf('_', i + 1)) {
             for (String beginning : BEGINNINGS) {
@@ -76,7 +82,7 @@ final class VisibleSchema {
         return false;
     }
 
-    /** Puts the schema as users know it in the place of the whole one, in a statement that reads it. */
+    /** Rewrites a statement that reads the schema so that it sees only the user's tables. */
     static String in(String sql) {
         if (!isSuspect(sql)) {
             return sql;
@@ -92,7 +98,7 @@ final class VisibleSchema {
         }
         StringBuilder text = new StringBuilder(sql);
         Set<String> tables = new TreeSet<>();
-        for (int i = tokens.size() - 1; i > first; i--) { // from behind, so that the places of the others stay
+        for (int i = tokens.size() - 1; i > first; i--) { // backwards, so that earlier offsets stay valid
             Token token = tokens.get(i);
             String name = token.isName() ? token.text().toLowerCase(Locale.ROOT) : "";
             boolean isCall = i + 1 < tokens.size() && tokens.get(i + 1).isOther('(');
@@ -112,7 +118,7 @@ final class VisibleSchema {
                         + " NOT GLOB '" + SqlText.RESERVED_PREFIX + "*'"
                         + (table.equals(BROKEN_KEYS) ? " ORDER BY 1, 2, 3, 4 LIMIT -1)" : ")"))
                 .collect(Collectors.joining(", "));
-        int begin = tokens.get(0).isWord("CREATE") ? first : 0; // before a whole write, for all queries in it
+        int begin = tokens.get(0).isWord("CREATE") ? first : 0; // before a whole write, to cover all its queries
         Token keyword = tokens.get(begin);
         if (!keyword.isWord("WITH")) {
             return text.insert(keyword.start(), "WITH " + queries + " ").toString();

@@ -11,8 +11,10 @@ public final class WrittenTables {
     private WrittenTables() {}
 
     /**
-     * @param definition CREATE INDEX or CREATE TRIGGER; of others there are none
-     * @return in small letters: the table that it is on, first, and those that a trigger's statements name
+     * Returns the lower-case names of the tables: first the one that the index or trigger is on, then those that a
+     * trigger's statements write to.
+     *
+     * @param definition CREATE INDEX or CREATE TRIGGER; any other statement gives an empty set
      */
     public static Set<String> of(String definition) {
         List<Token> tokens = SqlLexer.tokens(definition);
@@ -41,7 +43,10 @@ public final class WrittenTables {
         return tables;
     }
 
-    /** INSERT INTO, DELETE FROM, UPDATE and UPDATE OR IGNORE, but not ON CONFLICT DO UPDATE. */
+    /**
+     * Whether a written table's name comes next: after INTO, DELETE FROM, UPDATE or UPDATE OR IGNORE, but not after ON
+     * CONFLICT DO UPDATE.
+     */
     private static boolean isBeforeTable(List<Token> tokens, int at) {
         Token token = tokens.get(at);
         Token before = tokens.get(at - 1);

@@ -1,4 +1,4 @@
-/** What the text of a statement tells, without SQLite. */
+/** Analyzes the text of statements, without using SQLite. */
 @NullMarked
 package io.lightraft.sql.text;
 

@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction at the node of its session: sends its statements to the leader, where it runs, and finds out the outcome
- * when the leader is gone. Used by one thread at a time, but for {@link #close}.
+ * The session's end of a transaction. It sends the statements to the leader, where the transaction runs, and finds out
+ * the outcome if the leader is gone. Used by one thread at a time, except for {@link #close}.
  */
 public final class ClientTransaction {
 
@@ -28,13 +28,13 @@ public final class ClientTransaction {
     private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** How long a leader may be silent that is still at work when the deadline has passed. */
+    /** How long to wait for each answer from a leader that is still committing after the deadline. */
     private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** What an answer needs to arrive before the deadline: a tenth of the time, at the most this. */
+    /** The time reserved for an answer to arrive before the deadline is a tenth of the timeout, but at most this. */
     private static final long MAX_DELIVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** How long it may take a thread that was interrupted to learn what became of its COMMIT. */
+    /** How long an interrupted thread keeps trying to learn the outcome of its COMMIT. */
     private static final long INTERRUPTED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final String NO_ANSWER = "the leader did not answer";
@@ -43,9 +43,9 @@ public final class ClientTransaction {
     private final SessionValues session;
     private volatile UUID name = UUID.randomUUID();
     private long sequence;
-    /** The term in which it has the write lock. */
+    /** The term in which the transaction has the write lock; 0 while it only reads. */
     private long term;
-    /** The index of the node where it runs; null while nothing of it has been sent. */
+    /** The id of the node where the transaction runs; null until something has been sent. */
     private volatile @Nullable Integer host;
 
     ClientTransaction(TransactionEnvironment around, SessionValues session) {
@@ -54,20 +54,22 @@ public final class ClientTransaction {
     }
 
     /**
-     * Runs statements, in order, up to the first by which the transaction ends.
+     * Runs statements in order, up to the first that ends the transaction.
      *
-     * @param stopAtFailure the first that fails is the last that is run
+     * @param stopAtFailure whether to stop after the first statement that fails
      * @param work how long they may run, apart from waiting for others
-     * @throws ReplicaException.NoLeader when none was found by the deadline
+     * @throws ReplicaException.NoLeader if no leader was found by the deadline
      */
     public TransactionReply run(List<Statement> statements, boolean stopAtFailure, Deadline deadline, Duration work) {
         return run(statements, stopAtFailure, null, deadline, work);
     }
 
     /**
-     * @param key with which it will be committed, when these are all of its statements, BEGIN the first: then the log keeps
-     *     the results of all, reads included. Null for none
-     * @return with a key also COMMITTED, and the results, when it came before
+     * Runs statements in order, optionally as a whole transaction with an idempotency key.
+     *
+     * @param key the key that the transaction will be committed with; null for none. With a key, these must be all its
+     *     statements, starting with BEGIN, and the log keeps all their results, reads included
+     * @return the reply; COMMITTED with the earlier results if the key was used before
      */
     public TransactionReply run(
             List<Statement> statements,
@@ -80,12 +82,13 @@ public final class ClientTransaction {
     }
 
     /**
-     * Makes it last. "Rolled back" is only ever the word of the leader, which has not appended it and can't any more, or
-     * of this node's state, which has all that the log can hold of it, and would remember it. Whatever is less than that
-     * is UNKNOWN, at the deadline. Where the leader goes on saying that it is at work, that may take as long as the work.
+     * Commits the transaction. It is reported as rolled back only on proof. Either the leader says that it has not
+     * appended it and no longer can, or this node has applied all entries that could hold it and would remember it.
+     * Without proof the result is UNKNOWN at the deadline. While the leader reports that it is still committing, the
+     * wait may last as long as {@code work}.
      *
-     * @param given of the client; null for none
-     * @return COMMITTED, ENDED (refused, with the reason), GONE, or UNKNOWN when that is not known by the deadline
+     * @param given the client's idempotency key; null for none
+     * @return COMMITTED, ENDED (refused, with the reason), GONE, or UNKNOWN if the outcome is not known in time
      */
     public TransactionReply commit(@Nullable IdempotencyKey given, Deadline deadline, Duration work) {
         Integer where = host;
@@ -110,13 +113,13 @@ public final class ClientTransaction {
             while (true) {
                 long fromTerm = lastTerm;
                 TransactionReply reply = ask(where, request, end, workEnd, () -> told(key, fromTerm, since));
-                if (Thread.interrupted()) { // what became of it can only be found out without that
+                if (Thread.interrupted()) { // clears the flag, which would keep it from finding the outcome
                     interrupted = true;
                     end = Math.min(end, around.time().nanoTime() + INTERRUPTED_NANOS);
                     workEnd = Math.min(workEnd, end);
                 }
                 if (reply.status() == Status.COMMITTED) {
-                    // So that the next read on this node sees it, whatever its level.
+                    // Wait until it is applied here, so that the next read on this node sees it, whatever its level.
                     long pause = POLL_NANOS;
                     while (around.fates().of(key, lastTerm, since) instanceof Fate.Open
                             && remaining(end) > 0
@@ -126,7 +129,7 @@ public final class ClientTransaction {
                     }
                 }
                 if (reply.status() == Status.NOT_KNOWN && around.catchUp(Duration.ofNanos(remaining(end)))) {
-                    lastTerm = TransactionFates.ANY_TERM; // where it ran nobody will append it any more
+                    lastTerm = TransactionFates.ANY_TERM; // the node where it ran will never append it now
                 } else if (reply.status() != Status.UNKNOWN && reply.status() != Status.NOT_KNOWN) {
                     return reply;
                 }
@@ -137,7 +140,7 @@ public final class ClientTransaction {
                 boolean atWork = reply.message().equals(ServedTransaction.AT_WORK) && around.leadsStill(where, term);
                 around.time().pause(RETRY_NANOS);
                 if (remaining(atWork ? workEnd : end) == 0) {
-                    close(); // should it never have come, it would hold others up
+                    close(); // if the COMMIT never arrived, the transaction would hold others up
                     return TransactionReply.of(Status.UNKNOWN, reply.message());
                 }
             }
@@ -148,7 +151,7 @@ public final class ClientTransaction {
         }
     }
 
-    /** UNKNOWN where there is no answer. */
+    /** Sends the request to the transaction's node. Returns UNKNOWN if there is no answer. */
     private TransactionReply ask(
             int where,
             TransactionRequest request,
@@ -171,7 +174,7 @@ public final class ClientTransaction {
         }
     }
 
-    /** What this node's state says of its COMMIT; null while that is open. */
+    /** Returns the outcome of the COMMIT according to this node's state, or null if the state doesn't show it. */
     private @Nullable TransactionReply told(IdempotencyKey key, long lastTerm, long since) {
         Fate fate = around.fates().of(key, lastTerm, since);
         if (fate instanceof Fate.Applied applied) {
@@ -190,7 +193,7 @@ public final class ClientTransaction {
         return Math.max(0, end - around.time().nanoTime());
     }
 
-    /** Ends it and what runs of it, at once, if it is not over; nothing of it stays. Any thread. */
+    /** Rolls the transaction back at once, unless it is over, and stops its statement. May be called by any thread. */
     public void close() {
         Integer where = host;
         if (where != null) {
@@ -200,7 +203,7 @@ public final class ClientTransaction {
         }
     }
 
-    /** Asks the leader; before the first answer any leader will do, afterwards only the one where it runs. */
+    /** Sends statements to the leader. Before the first answer any leader will do, afterwards only the same one. */
     private TransactionReply run(Command.Write command, Deadline deadline, Duration work) {
         long end = deadline.nanoTime();
         while (true) {
@@ -230,7 +233,7 @@ public final class ClientTransaction {
                 }
             }
             if (sequence == 0) {
-                name = UUID.randomUUID(); // what was sent may begin there yet
+                name = UUID.randomUUID(); // the request that was sent may still begin there under the old name
                 host = null;
                 if (remaining(end) == 0) {
                     throw new ReplicaException.NoLeader("no leader was found before the deadline. Nothing was done;"

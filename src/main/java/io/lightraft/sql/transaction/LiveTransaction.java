@@ -32,13 +32,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An interactive transaction on the leader, on a connection of its own. What it writes stays in that connection and is
- * rolled back in the end; what lasts is the record of it, which {@link Replay} applies on every node. Its statements
- * come one at a time; {@link #close} may come from any thread, and its reason is what the next statement is told.
+ * An interactive transaction on the leader, on its own connection. Its writes stay in that connection and are rolled
+ * back in the end. Only their record lasts, which {@link Replay} applies on every node. Statements come one at a time.
+ * Any thread may call {@link #close}, and the next statement then fails with its reason.
  */
 final class LiveTransaction {
 
-    /** It is over, and nothing of it stays. The message says why. */
+    /** Thrown when the transaction is over and rolled back. The message says why. */
     static final class Over extends Exception {
         Over(String why) {
             super(why, null, false, false);
@@ -46,9 +46,9 @@ final class LiveTransaction {
     }
 
     private static final int URGE_MILLIS = 5;
-    /** No pattern that is shorter matters to {@link LongTexts}. */
+    /** A LIKE pattern up to this length is never too long for {@link LongTexts}. */
     private static final int FEW_CHARACTERS = 100;
-    /** Each that is longer does. */
+    /** A LIKE pattern above this length is always too long for {@link LongTexts}. */
     private static final int MANY_CHARACTERS = 1_000;
 
     private volatile TransactionConnection connection;
@@ -57,24 +57,24 @@ final class LiveTransaction {
     private final long maxRecordedBytes;
     private final SplittableRandom seeds = new SplittableRandom();
     private final ReentrantLock guard = new ReentrantLock();
-    /** What it has done, as the log will have it, so that a long one takes no more room than that. */
+    /** The recorded statements, already encoded for the log, so that a long transaction needs no extra memory. */
     private final List<byte[]> recorded = new ArrayList<>();
 
     private long recordedBytes;
-    /** Over all that the statements gave. */
+    /** A hash of the results of all recorded statements. */
     private long digest;
 
     private long base;
     private boolean begun;
     private volatile boolean closed;
-    /** Set once it may write. */
+    /** The write lock; null until the transaction may write. */
     private volatile @Nullable WriteLock<List<StatementResult>> lock;
 
     private volatile @Nullable String endReason;
 
     /**
-     * @param connection its own until {@link #close}
-     * @param session what it brings along
+     * @param connection belongs to this transaction until {@link #close}
+     * @param session the session's values at the start
      */
     LiveTransaction(TransactionConnection connection, WriteGate gate, SessionValues session, long maxRecordedBytes) {
         this.connection = connection;
@@ -83,13 +83,13 @@ final class LiveTransaction {
         this.maxRecordedBytes = maxRecordedBytes;
     }
 
-    /** The right to write, null as long as it only reads. */
+    /** Returns the write lock, or null as long as the transaction only reads. */
     @Nullable
     WriteLock<List<StatementResult>> lock() {
         return lock;
     }
 
-    /** The snapshot is taken by the first statement that reads or writes. */
+    /** Begins the SQLite transaction, if it has not begun. The first statement that follows takes the snapshot. */
     void begin() throws SQLException, TransactionLost, Over {
         if (!begun) {
             run(() -> {
@@ -102,10 +102,10 @@ final class LiveTransaction {
     }
 
     /**
-     * Goes over to writing.
+     * Upgrades the transaction from reading to writing.
      *
-     * @param granted released by {@link #close} from then on; where this fails, it stays the caller's
-     * @return null, or why it can't: another write has made its snapshot stale
+     * @param granted on success {@link #close} releases it; on failure the caller must
+     * @return null on success, otherwise the failure: the snapshot is stale, or the database stayed busy
      */
     StatementResult.@Nullable Failed startWriting(WriteLock<List<StatementResult>> granted, Deadline deadline)
             throws SQLException, TransactionLost, Over {
@@ -152,8 +152,8 @@ final class LiveTransaction {
     }
 
     /**
-     * A statement without rows that has the long patterns of another one. For these LIKE is replaced by one that no index
-     * helps, and the nodes have to plan what follows in the same way.
+     * Returns a statement without rows that uses the long patterns of a read. Such patterns make the connection replace
+     * LIKE by a version that can't use an index, and all nodes must plan the following statements the same way.
      */
     private static Statement likeOf(Statement read) {
         List<Object> patterns = Stream.concat(
@@ -166,12 +166,12 @@ final class LiveTransaction {
                 .toList();
         return patterns.isEmpty()
                 ? Statement.of(
-                        "SELECT 1 WHERE '' LIKE '" + "%x".repeat(MANY_CHARACTERS) + "'") // it came out of a table
+                        "SELECT 1 WHERE '' LIKE '" + "%x".repeat(MANY_CHARACTERS) + "'") // they came from a table
                 : new Statement(
                         "SELECT 1 WHERE '' LIKE ?" + " OR '' LIKE ?".repeat(patterns.size() - 1), patterns, Map.of());
     }
 
-    /** Runs what is recorded: writes, settings, and what is done to savepoints. */
+    /** Runs and records a write, a setting or a savepoint statement. */
     StatementResult write(Statement statement) throws SQLException, TransactionLost, Over {
         return run(() -> {
             String complaint = connection.complaint(statement.sql());
@@ -199,33 +199,33 @@ final class LiveTransaction {
                 statement, new RecordedStatement.Moment(System.currentTimeMillis(), seeds.nextLong()));
     }
 
-    /** Whether the log takes it in parts. */
+    /** Whether the transaction is so long that it goes into the log in parts. */
     boolean isLong() {
         return recordedBytes >= Command.PART_BYTES;
     }
 
-    /** What is to go into the log. What was done here is rolled back. */
+    /** Rolls the connection back, and returns the encoded command for the log. */
     InputStream finish(IdempotencyKey key) throws SQLException, TransactionLost, Over {
         return guarded(() -> {
-            endReason = "the leader failed while it prepared the COMMIT"; // told only if it does
+            endReason = "the leader failed while it prepared the COMMIT"; // reported only if it does
             undo();
             List<InputStream> command = new ArrayList<>();
             command.add(new ByteArrayInputStream(CommandCodec.encodeHead(
                     new Command.Transaction(session, key, base, digest, recorded.size(), List.of()))));
             recorded.forEach(statement -> command.add(new ByteArrayInputStream(statement)));
-            recorded.clear(); // the transaction is remembered for a while
+            recorded.clear(); // frees the memory, as this object is kept for a while
             return new SequenceInputStream(Collections.enumeration(command));
         });
     }
 
-    /** Ends it and what runs of it; any thread. The first reason counts. */
+    /** Ends the transaction and interrupts its statement. Any thread may call this; the first reason counts. */
     void close(String reason) {
         synchronized (this) {
             if (endReason == null) {
                 endReason = reason;
             }
         }
-        if (!closed) { // otherwise its connection may be another one's by now
+        if (!closed) { // once closed, its connection may belong to another transaction
             connection.interrupt();
             undoUnlessBusy();
         }
@@ -235,10 +235,10 @@ final class LiveTransaction {
         }
     }
 
-    /** Otherwise the thread that runs its statement undoes it, once that is interrupted. */
+    /** Rolls back, unless a statement is running. That statement's thread then rolls back once it is interrupted. */
     private void undoUnlessBusy() {
         try {
-            // Without a time it also works in a thread that was interrupted.
+            // Unlike the timed tryLock, the plain one also works in an interrupted thread.
             if (guard.tryLock() || guard.tryLock(URGE_MILLIS, TimeUnit.MILLISECONDS)) {
                 try {
                     undo();
@@ -264,7 +264,7 @@ final class LiveTransaction {
         try {
             return guarded(action);
         } finally {
-            guarded(() -> true); // what ended it meanwhile could not roll it back
+            guarded(() -> true); // a close() in the meantime could not roll back, so do it now
         }
     }
 
@@ -281,7 +281,7 @@ final class LiveTransaction {
         }
     }
 
-    /** Rolls back what was done here, once. To be called under the guard. */
+    /** Rolls the connection back and releases it, once. The caller must hold {@link #guard}. */
     private void undo() {
         if (!closed) {
             closed = true;

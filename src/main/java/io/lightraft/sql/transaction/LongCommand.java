@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Brings an encoded command of any length into the log: as one entry, or in parts behind which the last entry says that
- * they are a command. So no window, cache or small node ever meets a long line.
+ * Appends an encoded command of any length to the log: as one entry, or as parts followed by an entry that assembles
+ * them. So no send window, cache or small node ever has to handle a huge entry.
  */
 public final class LongCommand {
 
@@ -29,19 +29,23 @@ public final class LongCommand {
     /** The log, to which entries are appended in order. */
     public interface Log<R> {
 
-        /** @param last whether this is the entry that does the work */
+        /**
+         * Appends one entry.
+         *
+         * @param last whether this is the entry that runs the command
+         */
         CompletableFuture<R> append(byte[] command, boolean last);
 
-        /** Whether nothing can be appended any more, so that nobody has to wait for what is under way. */
+        /** Whether the log accepts no more entries, so that there is no point in waiting for pending ones. */
         default boolean isOver() {
             return false;
         }
     }
 
     /**
-     * Blocks while parts are under way, but not for the result.
+     * Appends a command. Blocks while its parts are on their way, but doesn't wait for the result.
      *
-     * @throws ReplicaException when a part did not get through, and so nothing was done
+     * @throws ReplicaException if a part did not get through; nothing was done
      */
     public static <R> CompletableFuture<R> append(InputStream command, Log<R> log, Deadline deadline) {
         byte[] part = next(command);
@@ -63,7 +67,7 @@ public final class LongCommand {
             }
             underWay.forEach(last -> await(last, log, deadline));
         } catch (RuntimeException e) {
-            // Such a command never becomes complete: the nodes drop its parts. Nobody waits for that.
+            // This part count can never be complete, so the nodes drop the parts. Nobody waits for the entry.
             log.append(CommandCodec.encode(new Command.Assembled(id, Integer.MAX_VALUE)), false);
             throw e;
         }
@@ -97,7 +101,7 @@ public final class LongCommand {
         }
     }
 
-    /** Waits a little; true also when this thread is interrupted, and stays so. */
+    /** Waits briefly and returns whether the part is done. Also true after an interrupt, whose flag stays set. */
     private static boolean isAnswered(CompletableFuture<?> part) {
         try {
             part.get(POLL_MILLIS, TimeUnit.MILLISECONDS);

@@ -27,17 +27,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A transaction on the leader, for a session of any node: answers its requests one after the other, each once. Requests
- * hold its monitor; what is volatile is for whoever looks after all of them.
+ * The leader's end of a transaction, for a session on any node. Runs its requests in order, each once. A request holds
+ * this object's monitor; the volatile fields are for {@link TransactionServer}, which watches all transactions.
  */
 final class ServedTransaction {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServedTransaction.class);
 
-    /** The message of UNKNOWN while the COMMIT is under way: to be asked again. */
+    /** The message of an UNKNOWN reply while the COMMIT is under way. The client should ask again. */
     static final String AT_WORK = "it is still being committed";
 
-    /** The index of its session's node. */
+    /** The id of the session's node. */
     final int origin;
 
     final LiveTransaction live;
@@ -49,20 +49,22 @@ final class ServedTransaction {
     private long sequence;
     private TransactionReply reply = TransactionReply.of(Status.NOT_LEADER, "");
     private volatile boolean committing;
-    /** What became of the COMMIT, once it has come. */
+    /** The outcome of the COMMIT; null until the COMMIT has arrived. */
     private @Nullable CompletableFuture<TransactionReply> committed;
 
     /** The request that is being answered. */
     private volatile @Nullable TransactionRequest running;
 
-    /** Whether it waits for others, which is no work, and ends by itself at the deadline. */
+    /** Whether the request is waiting for others. That doesn't count as work, and ends by itself at the deadline. */
     private volatile boolean waiting;
 
     private volatile long usedNanos;
 
     private volatile boolean tookTooLong;
 
-    /** @param threads for what takes longer to append than its session waits for an answer */
+    /**
+     * @param threads append long transactions, which may take longer than the session waits for an answer
+     */
     ServedTransaction(
             int origin,
             Replicator<List<StatementResult>> replicator,
@@ -78,9 +80,9 @@ final class ServedTransaction {
         usedNanos = startNanos;
     }
 
-    /** A request that comes again gets the same reply. */
+    /** Answers a request. A repeated request is not run again, but gets the same reply. */
     synchronized TransactionReply answer(TransactionRequest request) {
-        usedNanos = time.nanoTime(); // also by who asks again for what has become of a COMMIT
+        usedNanos = time.nanoTime(); // asking again for the outcome of a COMMIT counts as use, too
         boolean again = request.sequence() == sequence && committed != null;
         if (request.sequence() == sequence + 1 || again) {
             running = request;
@@ -92,7 +94,7 @@ final class ServedTransaction {
                 running = null;
             }
         }
-        // A copy that the network held back must not be run behind its successors; nobody waits for its reply.
+        // A duplicate that the network delayed must not run after its successors. Nobody waits for its reply.
         return request.sequence() == sequence
                 ? reply
                 : TransactionReply.of(Status.GONE, "its requests came out of order");
@@ -106,7 +108,8 @@ final class ServedTransaction {
             for (Statement statement : request.command().statements()) {
                 StatementResult result = runStatement(statement, key != null, deadline);
                 results.add(result);
-                if (key != null && results.size() == 1 && live.lock() != null) { // nobody else can bring it any more
+                // With the write lock held, nobody else can store the key any more.
+                if (key != null && results.size() == 1 && live.lock() != null) {
                     List<StatementResult> known = live.known(key);
                     if (known != null) {
                         live.close("it was done before");
@@ -120,7 +123,7 @@ final class ServedTransaction {
             }
             return reply(Status.OPEN, "", results);
         } catch (LiveTransaction.Over over) {
-            if (tookTooLong) { // so would it again
+            if (tookTooLong) { // a retry would time out too
                 results.add(new StatementResult.Failed(SqlErrors.TIMED_OUT, String.valueOf(over.getMessage())));
                 return reply(Status.ENDED, "", results);
             }
@@ -136,7 +139,7 @@ final class ServedTransaction {
         } catch (SQLException e) {
             return end("SQLite failed on the leader: " + SqlErrors.message(e), results);
         } catch (RuntimeException | Error e) {
-            // Without an answer the request would come again, and what ran of it would be done twice.
+            // Without an answer the request would be sent again, and its statements would run twice.
             LOG.error("A transaction ends, as this node failed at one of its statements", e);
             return end("the leader failed at a statement (" + e + "), and its log says more", results);
         }
@@ -163,9 +166,9 @@ final class ServedTransaction {
                 if (text.control().isBegin()) {
                     result = prepareToWrite(deadline);
                 } else {
-                    awaitFreshness(deadline); // it may take the snapshot already
+                    awaitFreshness(deadline); // the statement may take the snapshot
                     result = live.write(statement);
-                    fresh = live.lock() != null; // or it may not
+                    fresh = live.lock() != null; // but it may not, so the next one waits again
                 }
                 yield result instanceof StatementResult.Failed ? result : StatementResult.NOTHING;
             }
@@ -195,23 +198,23 @@ final class ServedTransaction {
         CompletableFuture<WriteLock<List<StatementResult>>> granted = replicator.lockWrites(deadline.remaining());
         boolean writes = false;
         try {
-            CompletableFuture<Long> point = freshness(deadline); // asked for at once: a lock holds others up
+            CompletableFuture<Long> point = freshness(deadline); // in parallel, as the lock holds others up
             WriteLock<List<StatementResult>> lock = await(granted, deadline);
             await(point, deadline);
-            live.begin(); // not before: its snapshot would miss what came until the lock was granted
+            live.begin(); // only now, or its snapshot would miss the writes before the lock was granted
             StatementResult.Failed failure = live.startWriting(lock, deadline);
             writes = failure == null;
             fresh |= writes;
             return failure;
         } finally {
             if (!writes) {
-                granted.thenAccept(WriteLock::release); // also should it come after all
+                granted.thenAccept(WriteLock::release); // even if it is granted later
             }
             goOn();
         }
     }
 
-    /** The first statement sees everything that was committed before it came. */
+    /** Waits so that the first statement sees everything committed before it arrived, then begins the transaction. */
     private void awaitFreshness(Deadline deadline) throws SQLException, TransactionLost, LiveTransaction.Over {
         if (!fresh) {
             waiting = true;
@@ -241,7 +244,7 @@ final class ServedTransaction {
                 () -> new ReplicaException.Stopped("the leader is shutting down"));
     }
 
-    /** Waits for the answer no longer than the request does; whoever asks again waits for the same one. */
+    /** Starts the COMMIT and waits for it, up to the request's timeout. A repeated request waits for the same one. */
     private TransactionReply commit(TransactionRequest request) {
         CompletableFuture<TransactionReply> answer = committed;
         if (answer == null) {
@@ -272,11 +275,11 @@ final class ServedTransaction {
     }
 
     /**
-     * What was done here is rolled back, and goes into the log behind everything else, in turns of the loop in which the
-     * write lock is still held. Only what fails before its last entry is appended has surely left nothing; from there on
-     * the log decides.
+     * Rolls the connection back and appends the recorded transaction to the log, in turns of the Raft loop in which the
+     * write lock is still held. Only a failure before the last entry is appended is sure to have left nothing. After
+     * that, the log decides.
      *
-     * @param told what became of it; completed by whoever finds out
+     * @param told completed with the outcome, by the thread that learns it
      */
     private void append(TransactionRequest request, CompletableFuture<TransactionReply> told) {
         IdempotencyKey key = Objects.requireNonNull(request.command().key());
@@ -298,7 +301,7 @@ final class ServedTransaction {
         }
     }
 
-    /** The contract of {@link WriteLock#append}: whatever is not unknown has not been done. */
+    /** Turns a failure into a reply. {@link WriteLock#append} did nothing unless it reports an unknown outcome. */
     private TransactionReply afterFailure(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
@@ -311,11 +314,11 @@ final class ServedTransaction {
                 : reply(Status.UNKNOWN, String.valueOf(cause.getMessage()), List.of());
     }
 
-    /** The log for as long as this transaction has the right to write. */
+    /** The log, for as long as this transaction holds the write lock. */
     private static final class LockedLog implements LongCommand.Log<List<StatementResult>> {
 
         private final WriteLock<List<StatementResult>> lock;
-        /** Whether its last entry may be there. */
+        /** Whether the transaction's last entry may be in the log. */
         private boolean isComplete;
 
         LockedLog(WriteLock<List<StatementResult>> lock) {
@@ -339,8 +342,8 @@ final class ServedTransaction {
     }
 
     /**
-     * Whether nobody needs to be told its end any more, or can be by now. What is forgotten is appended by nobody: its
-     * session's node relies on that.
+     * Whether the transaction is over and nobody has asked about it for the given time. A forgotten transaction is
+     * never appended; its session's node relies on that.
      */
     boolean isForgettable(long nowNanos, Duration memory) {
         return isOver() && !committing && running == null && nowNanos - usedNanos > memory.toNanos();
@@ -360,14 +363,15 @@ final class ServedTransaction {
     }
 
     /**
-     * Why it has to end now; null when it may go on.
+     * Returns why the transaction must end now, or null if it may continue.
      *
-     * @param awaited whether an entry is to be applied. None is as long as this node leads, but for changes of the members
+     * @param awaited whether the apply worker is waiting to apply an entry. While this node leads, that happens only
+     *     for membership changes
      */
     @Nullable
     String overdue(long nowNanos, TransactionLimits limits, boolean awaited) {
         TransactionRequest request = running;
-        boolean works = !committing && !waiting; // asked before the time, which begins anew after a wait
+        boolean works = !committing && !waiting; // read before usedNanos, which is reset after a wait
         WriteLock<?> lock = live.lock();
         if (lock != null && !committing && (awaited || lock.isOver())) {
             return lock.isOver()

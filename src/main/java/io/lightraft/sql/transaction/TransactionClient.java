@@ -26,16 +26,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins interactive transactions for this node's sessions, and asks the node where they run. Doesn't wait for what won't
- * come: a node that is frozen keeps its connections open, so only the cluster knows that another one leads by now.
- * Thread-safe.
+ * Begins interactive transactions for this node's sessions, and sends their requests to the node where they run. It
+ * stops waiting once another node leads: a frozen node keeps its connections open, so nothing else shows that no answer
+ * will come. Thread-safe.
  */
 public final class TransactionClient implements TransactionEnvironment {
 
     private static final long POLL_MILLIS = 100;
     /**
-     * What is proven when a fate is asked for: more than the five minutes within which that happens, as the log's clock may
-     * lag; and less than {@link IdempotencyStore#SHORT_LIFE_MILLIS}, as keys are forgotten as soon as they are older.
+     * How far back keys must be remembered to prove that a COMMIT never happened. It is more than the five minutes in
+     * which clients ask, as the log's clock may lag. It is less than {@link IdempotencyStore#SHORT_LIFE_MILLIS}, as
+     * older keys are forgotten.
      */
     private static final int SETTLED_MINUTES = 8;
 
@@ -48,9 +49,11 @@ public final class TransactionClient implements TransactionEnvironment {
     private final TransactionCodec codec = new TransactionCodec();
 
     /**
-     * @param here runs them while this node leads
-     * @param peers takes requests to the {@link TransactionServer#handle} of other nodes
-     * @param threads one is in use for as long as another node has not answered, even when nobody waits any more
+     * Creates the client of one node.
+     *
+     * @param here runs the transactions while this node leads
+     * @param peers carries requests to the {@link TransactionServer#handle} of other nodes
+     * @param threads one is busy until the other node answers, even if nobody is waiting any more
      */
     public TransactionClient(
             int nodeId,
@@ -67,7 +70,7 @@ public final class TransactionClient implements TransactionEnvironment {
         this.fates = fates;
     }
 
-    /** One of which the leader hears with its first statement. */
+    /** Opens a transaction. The leader learns of it only with its first statement. */
     public ClientTransaction open(SessionValues session) {
         return new ClientTransaction(this, session);
     }
@@ -93,7 +96,11 @@ public final class TransactionClient implements TransactionEnvironment {
         return status.term() == term && Objects.equals(status.leaderId(), host);
     }
 
-    /** @throws ReplicaException.Stopped when this thread is interrupted, and stays so */
+    /**
+     * {@inheritDoc}
+     *
+     * @throws ReplicaException.Stopped if this thread is interrupted; the interrupt flag stays set
+     */
     @Override
     public TransactionReply ask(
             int host, TransactionRequest request, Duration timeout, Supplier<@Nullable TransactionReply> otherwise)
@@ -102,7 +109,7 @@ public final class TransactionClient implements TransactionEnvironment {
             return here.handle(nodeId, request);
         }
         Deadline deadline = Deadline.in(timeout);
-        Deadline withoutLeader = Deadline.in(request.timeout()); // longer only while it can be at work
+        Deadline withoutLeader = Deadline.in(request.timeout()); // the limit while no leader is known
         FutureTask<TransactionReply> answer = send(host, request, timeout);
         while (true) {
             try {
@@ -145,21 +152,21 @@ public final class TransactionClient implements TransactionEnvironment {
     }
 
     /**
-     * The key by which a COMMIT is known when its client asks again what became of it.
+     * Returns the key that identifies a COMMIT when its client asks for the outcome later.
      *
      * @param text chosen by the client, for this COMMIT alone
-     * @throws IllegalArgumentException when it is empty or too long
+     * @throws IllegalArgumentException if the text is empty or too long
      */
     public static IdempotencyKey keyOfCommit(String text) {
         return new IdempotencyKey(IdempotencyKey.of(text, List.of(), true).text(), "");
     }
 
     /**
-     * What became of a COMMIT that came with a key, to this node or to another one that is gone by now. If it is not in the
-     * log yet it never will be: this takes its place. To be asked within five minutes.
+     * Finds the outcome of a COMMIT that was sent with a key, to this node or to one that is now gone. If the COMMIT is
+     * not in the log yet, this call uses up its key, so it can never take effect. Must be called within five minutes.
      *
-     * @return COMMITTED, ENDED (refused, with the reason), GONE, or UNKNOWN when no majority answers by the deadline, or so
-     *     much was committed since that nobody remembers
+     * @return COMMITTED, ENDED (refused, with the reason), GONE, or UNKNOWN if no majority answers by the deadline, or
+     *     so much was committed since that the key may be forgotten
      */
     public TransactionReply settle(IdempotencyKey key, Deadline deadline) {
         List<StatementResult> results =
@@ -174,7 +181,7 @@ public final class TransactionClient implements TransactionEnvironment {
                 : TransactionReply.of(Status.UNKNOWN, "too much was committed since");
     }
 
-    /** Null when it may not be. */
+    /** Proposes a command and returns its results, or null if it may not have been applied. */
     private @Nullable List<StatementResult> applied(Command command, Duration timeout) {
         try {
             return replicator
@@ -189,7 +196,7 @@ public final class TransactionClient implements TransactionEnvironment {
     }
 
     private FutureTask<TransactionReply> send(int host, TransactionRequest request, Duration longest) {
-        byte[] question = codec.encode(request); // what can't be encoded is the caller's fault, not the host's
+        byte[] question = codec.encode(request); // an encoding error is the caller's fault, not the host's
         FutureTask<TransactionReply> answer = new FutureTask<>(() -> codec.reply(peers.call(host, question, longest)));
         try {
             threads.execute(answer);

@@ -14,7 +14,7 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Requests and replies as JSON; statements and results in it as the log has them, in base64. */
+/** Encodes requests and replies as JSON. Statements and results use their binary encoding, in base64. */
 final class TransactionCodec {
 
     private record Request(
@@ -22,7 +22,7 @@ final class TransactionCodec {
 
     private record Reply(Status status, String message, byte[] results, long term) {}
 
-    /** The length of a body is bounded before it gets here. */
+    /** Accepts strings of any length, as the size of a body is limited before it gets here. */
     private final JsonMapper json = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxStringLength(Integer.MAX_VALUE)
@@ -40,7 +40,9 @@ final class TransactionCodec {
                 request.work()));
     }
 
-    /** @throws IOException when it is no request */
+    /**
+     * @throws IOException if the bytes are not a request
+     */
     TransactionRequest request(byte[] bytes) throws IOException {
         try {
             Request request = json.readValue(bytes, Request.class);
@@ -61,7 +63,9 @@ final class TransactionCodec {
         return json.writeValueAsBytes(new Reply(reply.status(), reply.message(), results, reply.term()));
     }
 
-    /** @throws IOException when it is no reply */
+    /**
+     * @throws IOException if the bytes are not a reply
+     */
     TransactionReply reply(byte[] bytes) throws IOException {
         try {
             Reply reply = json.readValue(bytes, Reply.class);

@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A connection set up as the writer's, on which interactive transactions run, one after the other. */
+/** A connection that runs interactive transactions, one after the other. It is set up like the writer's. */
 final class TransactionConnection {
 
-    /** Takes the lock and changes nothing. */
+    /** A statement that takes SQLite's write lock and changes nothing. */
     private static final String UPGRADE = "UPDATE main._lightraft_state SET id = id WHERE 0";
 
     private final SqliteStateMachine machine;
@@ -34,7 +34,9 @@ final class TransactionConnection {
     private final Consumer<TransactionConnection> giveBack;
     private volatile boolean broken;
 
-    /** @param giveBack takes it when its transaction is over */
+    /**
+     * @param giveBack receives the connection when its transaction is over
+     */
     TransactionConnection(SqliteStateMachine machine, Consumer<TransactionConnection> giveBack) throws SQLException {
         this.machine = machine;
         this.giveBack = giveBack;
@@ -51,8 +53,8 @@ final class TransactionConnection {
     }
 
     /**
-     * This one, or a fresh one in its place if the writer plans statements in another way by now: SQLite tells connections of
-     * a new schema, but not of new statistics.
+     * Returns this connection, or a fresh replacement if the writer now plans statements differently. SQLite tells
+     * other connections about a new schema, but not about new statistics.
      */
     TransactionConnection current() throws SQLException {
         if (!isOutdated()) {
@@ -67,16 +69,16 @@ final class TransactionConnection {
         Settings settings = session.settings();
         writer.settings().use(settings != null ? settings : limits.settings());
         writer.execute("BEGIN");
-        // Only a session that has none of its own needs the snapshot for it now.
+        // Reading the rowid takes the snapshot, so do it only for a session without a rowid of its own.
         executor.start(
                 session,
                 session.rowid() != null ? 0 : writer.number("SELECT last_insert_rowid FROM main._lightraft_state"));
     }
 
-    /** False when the snapshot is stale. */
+    /** Takes SQLite's write lock. Returns false if the snapshot is stale. */
     boolean upgrade() throws SQLException {
         if (generation != gate.generation()) {
-            return false; // which came between the look for it and the snapshot
+            return false; // the generation changed between the check in current() and the snapshot
         }
         try {
             writer.execute(UPGRADE);
@@ -99,31 +101,31 @@ final class TransactionConnection {
         return IdempotencyStore.find(writer.connection(), key);
     }
 
-    /** What is wrong with a statement that is about to write, in the schema as the transaction has it; or null. */
+    /** Checks a write against the transaction's schema. Returns why it is refused, or null if it may run. */
     @Nullable
     String complaint(String sql) throws SQLException {
         return ShadowTables.complaint(writer.connection(), sql);
     }
 
     StatementResult write(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
-        // What it knows of the schema then is of this transaction, and not for the next one.
+        // After a schema change, the connection's cached schema is no good for the next transaction.
         broken |= SqlHead.of(recorded.statement().sql()).changesSchema();
         return executor.step(recorded);
     }
 
-    /** Reads what the transaction sees. */
+    /** Runs a read, which sees the transaction's snapshot and its own writes. */
     StatementResult read(RecordedStatement recorded) throws SQLException {
         return executor.read(recorded);
     }
 
-    /** Whether its statements are planned in another way than those of a fresh connection. */
+    /** Whether this connection plans statements differently from a fresh one. */
     boolean isWorn() {
         return writer.isWorn();
     }
 
-    /** Ends what runs, if anything does; any thread. */
+    /** Interrupts the running statement, if any. May be called by any thread. */
     void interrupt() {
-        broken = true; // not for another transaction, which a late interrupt could meet
+        broken = true; // never reuse it: a late interrupt could hit the next transaction
         try {
             writer.connection().getDatabase().interrupt();
         } catch (SQLException e) {
@@ -131,7 +133,7 @@ final class TransactionConnection {
         }
     }
 
-    /** Leaves no transaction behind. */
+    /** Rolls back the transaction, if it has begun, and gives the connection back. */
     void release(boolean begun) {
         try {
             if (begun) {
@@ -144,7 +146,7 @@ final class TransactionConnection {
         giveBack.accept(this);
     }
 
-    /** Whether it is no more like the writer's, or was interrupted. */
+    /** Whether the connection must not be reused: it was interrupted, or no longer behaves like the writer's. */
     boolean isOutdated() {
         return broken || writer.isWorn() || generation != gate.generation();
     }

@@ -12,25 +12,27 @@ interface TransactionEnvironment {
 
     TransactionFates fates();
 
-    /** The index of the node that leads, as far as this one knows. */
+    /** Returns the id of the leader, or null if this node knows of none. */
     @Nullable
     Integer leader();
 
-    /** Whether that node leads still in that term, as far as this one knows. */
+    /** Whether that node is still the leader in that term, as far as this node knows. */
     boolean leadsStill(int host, long term);
 
     /**
-     * @param timeout how long to wait for the answer
-     * @param otherwise asked now and then: an answer that came another way
-     * @throws IOException when there is none by then, or another node is known to lead; it may have been done
+     * Sends a request to a node and waits for the reply.
+     *
+     * @param timeout how long to wait for the reply
+     * @param otherwise polled during the wait; supplies a reply that was found another way, or null
+     * @throws IOException if no reply came in time, or another node now leads; the request may have been run
      */
     TransactionReply ask(
             int host, TransactionRequest request, Duration timeout, Supplier<@Nullable TransactionReply> otherwise)
             throws IOException;
 
-    /** Sends a request and waits for no answer: what can't be told will be seen by its silence. */
+    /** Sends a request without waiting for a reply. If it is lost, the host will notice the session's silence. */
     void send(int host, TransactionRequest request);
 
-    /** Waits until all is applied here that is in the leader's log now; false when that took too long. */
+    /** Waits until this node has applied everything now in the leader's log. Returns false on a timeout. */
     boolean catchUp(Duration timeout);
 }

@@ -10,35 +10,37 @@ public interface TransactionFates {
     /** What the state says of a COMMIT. */
     sealed interface Fate {
 
-        /** @param results what it gave when it was applied */
+        /** The COMMIT was applied, with these results. */
         record Applied(List<StatementResult> results) implements Fate {}
 
-        /** It is not in the log, and never will be. */
+        /** The COMMIT is not in the log, and never will be. */
         record Never() implements Fate {}
 
-        /** It is not there yet, or this node could not look. */
+        /** The COMMIT is not applied here yet, or this node could not check. */
         record Open() implements Fate {}
 
-        /** It may have been there: the state doesn't remember that long. */
+        /** The COMMIT may have been applied, but the state doesn't remember that far back. */
         record Forgotten() implements Fate {}
     }
 
     /**
-     * Stands for the term of a COMMIT that can't get into the log any more, once all is applied here that was in it
-     * then.
+     * Passed as the term when a COMMIT can no longer get into the log, and this node has applied every entry that could
+     * hold it.
      */
     long ANY_TERM = -1;
 
-    /** The clock of the log, as far as it is applied here, or some time before. */
+    /** Returns the log's clock as applied on this node. The value may be somewhat outdated. */
     long clockMillis();
 
     /**
-     * @param term in which it had the write lock: only then can it have got into the log. So once an entry of a later
-     *     term is applied here, it either is in the state or will never be
-     * @param sinceMillis what {@link #clockMillis} said before the COMMIT left this node
+     * Looks up the fate of a COMMIT.
+     *
+     * @param term the term in which it had the write lock, the only one in which it can get into the log. So once an
+     *     entry of a later term is applied here, the COMMIT either is in the state or never will be
+     * @param sinceMillis what {@link #clockMillis} returned before the COMMIT left this node
      */
     Fate of(IdempotencyKey key, long term, long sinceMillis);
 
-    /** Whether a key that came with the log's clock at that time, or later, is still known; false when this is not. */
+    /** Whether a key stored at that time of the log's clock, or later, would still be known. False if unsure. */
     boolean remembersSince(IdempotencyKey key, long sinceMillis);
 }

@@ -3,11 +3,11 @@ package io.lightraft.sql.transaction;
 /**
  * How long interactive transactions may last, and how much they may do.
  *
- * @param idleMillis between two statements
- * @param contendedIdleMillis between two statements, once the transaction writes and others wait to write
- * @param totalMillis from its first statement to its last
+ * @param idleMillis the longest pause between two statements
+ * @param contendedIdleMillis the longest pause once the transaction writes and others are waiting to write
+ * @param totalMillis the longest time from the first statement to the last
  * @param workMillis how long a statement may run
- * @param recordedBytes all statements that write, with their values, as the log takes them
+ * @param recordedBytes the maximum size of all writing statements with their values, as encoded for the log
  */
 public record TransactionLimits(
         long idleMillis, long contendedIdleMillis, long totalMillis, long workMillis, long recordedBytes) {

@@ -8,21 +8,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's reply to a request of a transaction; also made by the session's node when the leader is silent.
+ * The leader's reply to a transaction's request. The session's node creates one itself if the leader is silent.
  *
- * @param message for those that say so, else empty
- * @param results of the statements that were run, in order
- * @param term in which the transaction has the write lock; 0 as long as it only reads
+ * @param message the reason, for a status that has one; otherwise empty
+ * @param results the results of the statements that were run, in order
+ * @param term the term in which the transaction has the write lock; 0 as long as it only reads
  */
 public record TransactionReply(Status status, String message, List<StatementResult> results, long term) {
 
-    /** SQLite's code for keys that are checked at COMMIT. */
+    /** SQLite's code for a foreign key violation, which deferred keys report at COMMIT. */
     private static final int FOREIGN_KEY = 787;
 
     public enum Status {
         /** The transaction goes on. */
         OPEN,
-        /** The last result tells of the failure by which SQLite rolled the transaction back. */
+        /** SQLite rolled the transaction back. The last result is the failure that caused it. */
         ENDED,
         /** The transaction was rolled back; the message says why. */
         GONE,
@@ -32,9 +32,9 @@ public record TransactionReply(Status status, String message, List<StatementResu
         NOT_LEADER,
         /** This node doesn't know the transaction, or not any more. */
         NOT_KNOWN,
-        /** All of it lasts. */
+        /** The transaction is committed. */
         COMMITTED,
-        /** It may be committed or not. */
+        /** The transaction may or may not be committed. */
         UNKNOWN
     }
 
@@ -43,14 +43,16 @@ public record TransactionReply(Status status, String message, List<StatementResu
     }
 
     /**
-     * @param key that the COMMIT came with
-     * @param results what its command gave when it was applied; null when an operator has had its entry skipped
+     * Creates the reply to a COMMIT from the results of its entry.
+     *
+     * @param key the key that the COMMIT was sent with
+     * @param results the results of applying its command; null if an operator had its entry skipped
      */
     static TransactionReply ofCommit(IdempotencyKey key, @Nullable List<StatementResult> results) {
         if (results == null) {
             return of(Status.GONE, "an operator has had it skipped");
         }
-        if (results.isEmpty() && key.isOfTransaction()) { // which has the last statement's result otherwise
+        if (results.isEmpty() && key.isOfTransaction()) { // a real COMMIT has its last statement's result
             return of(Status.GONE, "another request has asked for its fate before it was committed");
         }
         if (results.size() != 1 || !(results.get(0) instanceof StatementResult.Failed failed)) {
@@ -60,7 +62,7 @@ public record TransactionReply(Status status, String message, List<StatementResu
         if (code == IdempotencyStore.REUSED || SqlErrors.isOfLightraft(code)) {
             return of(Status.GONE, failed.message()); // nothing of it was run
         }
-        // With a client's own key the results are those of its statements, and one that failed there ends nothing.
+        // With a client's own key these are the statements' results, and a failed one doesn't end the transaction.
         boolean refused = code == SqlErrors.BUSY_SNAPSHOT || code == FOREIGN_KEY || key.isOfTransaction() && code > 0;
         return new TransactionReply(refused ? Status.ENDED : Status.COMMITTED, "", results, 0);
     }

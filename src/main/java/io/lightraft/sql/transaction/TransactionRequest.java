@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * What the node of a session asks the leader, where the transaction runs.
+ * A request from a session's node to the leader, where the transaction runs.
  *
- * @param transaction its name; one that is not known begins with sequence 1
- * @param sequence counts the requests of a transaction; one that comes again gets the same reply and does nothing
- * @param command the statements and what the session brings along; for COMMIT the key by which its fate is looked up
+ * @param transaction the transaction's id; an unknown id with sequence 1 begins a new transaction
+ * @param sequence numbers the transaction's requests; a repeated one gets the same reply and does nothing
+ * @param command the statements and the session's values; for COMMIT, the key by which its fate is looked up
  * @param timeout how long to wait for others
  * @param work how long the statements may run
  */
@@ -19,7 +19,7 @@ record TransactionRequest(
     enum Kind {
         RUN,
         COMMIT,
-        /** It is over for the session; nobody waits for the reply. */
+        /** The session has ended the transaction. Nobody waits for the reply. */
         CLOSE
     }
 

@@ -45,7 +45,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private static final long POLL_MILLIS = 50;
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How long the fate of a COMMIT is told to whoever asks again. Later its node's own state tells. */
+    /**
+     * How long the outcome of a COMMIT is kept for repeated requests. Later, the session's node finds it in its own
+     * state.
+     */
     private static final Duration MEMORY = Duration.ofSeconds(60);
 
     private final Replicator<List<StatementResult>> replicator;
@@ -57,16 +60,18 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final Deque<TransactionConnection> idle = new ArrayDeque<>();
     private final TransactionTime time;
     private final ScheduledThreadPoolExecutor clock;
-    /** Long transactions go into the log on these. */
+    /** The threads that append long transactions to the log. */
     private final ExecutorService appenders;
 
     private int lent;
-    /** Why none can begin now. */
+    /** Why no transaction can begin now; null if they can. */
     private @Nullable String closedFor;
 
     /**
-     * @param machine has to be closed after this
-     * @param minFreeBytes with less free on the disk, what runs is ended
+     * Creates the server, and starts checking for overdue transactions.
+     *
+     * @param machine must be closed after this server
+     * @param minFreeBytes transactions with a running statement are ended when the disk has less space free
      */
     public TransactionServer(
             Replicator<List<StatementResult>> replicator,
@@ -77,7 +82,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         RepeatedTask.start(clock, this::endOverdue, POLL_MILLIS, POLL_MILLIS);
     }
 
-    /** One that ends and forgets nothing before {@link #endOverdue} is called. */
+    /** Creates a server without a timer. It ends and forgets transactions only when {@link #endOverdue} is called. */
     TransactionServer(
             Replicator<List<StatementResult>> replicator,
             SqliteStateMachine machine,
@@ -101,22 +106,24 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     }
 
     /**
-     * Answers another node.
+     * Answers an encoded request from another node.
      *
-     * @param from its raft id
-     * @throws IOException when it is no request
+     * @param from the sender's Raft id
+     * @throws IOException if the bytes are not a request
      */
     public byte[] handle(long from, byte[] request) throws IOException {
         return codec.encode(handle(RaftIds.node(from), codec.request(request)));
     }
 
-    /** @param origin the index of the session's node */
+    /**
+     * @param origin the id of the session's node
+     */
     TransactionReply handle(int origin, TransactionRequest request) {
         if (request.kind() == TransactionRequest.Kind.CLOSE) {
             ServedTransaction ended = open.get(request.transaction());
             if (ended != null) {
                 ended.live.close("its session ended it");
-                if (!ended.isAnswering()) { // otherwise it may have to be interrupted again
+                if (!ended.isAnswering()) { // a running statement may have to be interrupted again
                     open.remove(request.transaction());
                 }
             }
@@ -138,7 +145,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         }
     }
 
-    /** How many are open here, which is none unless this node leads. Any thread. */
+    /** How many transactions are open here; none unless this node leads. May be called by any thread. */
     public long openTransactions() {
         return open.values().stream().filter(served -> !served.isOver()).count();
     }
@@ -187,7 +194,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         }
     }
 
-    /** Ends what is overdue, forgets what is over. */
+    /** Ends overdue transactions, and forgets those that have long been over. */
     void endOverdue() {
         long now = time.nanoTime();
         boolean fillsDisk = isDiskShort();
@@ -204,7 +211,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 if (reason != null) {
                     served.live.close(reason);
                 }
-            } catch (RuntimeException e) { // the next look has to come all the same
+            } catch (RuntimeException e) { // the next check must still run
                 log.error("a transaction could not be ended", e);
             }
             if (served.isForgettable(now, MEMORY)) {
@@ -220,7 +227,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /** Nothing bounds what one statement writes, but the room that the log and the others need. */
+    /**
+     * Whether the disk is nearly full. This is the only limit on what one statement writes, and it keeps space free for
+     * the log and for others.
+     */
     private boolean isDiskShort() {
         long room = open.isEmpty() ? 0 : Directories.freeBytes(machine.file());
         return room > 0 && room < minFreeBytes;
@@ -236,7 +246,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         closedFor = null;
     }
 
-    /** Ends all of them, and closes every connection to the database file. */
+    /** Ends all transactions, and closes their connections to the database file. */
     private void endAll(String reason) {
         synchronized (this) {
             closedFor = reason;

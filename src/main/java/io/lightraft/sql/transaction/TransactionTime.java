@@ -27,12 +27,12 @@ interface TransactionTime {
         }
     };
 
-    /** As {@link System#nanoTime}. */
+    /** Returns the time, like {@link System#nanoTime}. */
     long nanoTime();
 
     void pause(long nanos);
 
-    /** As {@link CompletableFuture#get(long, TimeUnit)}. */
+    /** Waits for a future, like {@link CompletableFuture#get(long, TimeUnit)}. */
     <T> T await(CompletableFuture<T> future, long nanos)
             throws InterruptedException, ExecutionException, TimeoutException;
 }

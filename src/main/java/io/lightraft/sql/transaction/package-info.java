@@ -1,29 +1,28 @@
 /**
- * Interactive transactions: each runs on a connection of its own on the leader, is rolled back there in the end,
- * and what it did goes through the log as one command that every node runs again. Begin with {@link
- * io.lightraft.sql.transaction.ClientTransaction}, at the node of the session, and {@link
+ * Interactive transactions. Each runs on its own connection on the leader and is rolled back there in the end. Its
+ * statements then go through the log as one command, which every node runs again. Start reading at {@link
+ * io.lightraft.sql.transaction.ClientTransaction}, on the session's node, and {@link
  * io.lightraft.sql.transaction.ServedTransaction}, on the leader.
  *
  * <ul>
- * <li><b>A transaction runs twice</b>: once on the leader, on a connection of its own, where it is rolled back
- *     in the end, and once on every node as one command, with the clocks and seeds of the first time. It is kept
- *     only if it starts behind the same entry and gives the same digest of outcomes; so no fault in who may write
- *     when can make nodes differ, it costs a conflict. The write lock only saves these conflicts.
- * <li><b>The leader appends the COMMIT itself</b>, where the transaction is, in the turn of its loop in which
- *     the lock is held. If its answer is lost, the session's node finds the transaction's id in its own state, in
- *     a table of short-lived keys.
- * <li><b>"Rolled back" is said only of what can't be there.</b> Either the leader has not appended it, or the state
- *     holds all that the log can have of it, has not got it, and would still remember it ({@code
- *     TransactionFates}). Whatever is less is "outcome unknown", at the deadline. A client that has lost its session
- *     asks any node by the key that its COMMIT had ({@code TransactionClient.settle}): the question goes through the
- *     log, and takes the place of a COMMIT that has not come.
- * <li><b>The write lock ends when the COMMIT is appended</b>, not when it is applied: everything appended
- *     later stands behind it in the log, and the next transaction waits until all of that is applied.
- * <li><b>A heavy write is a transaction.</b> As an entry of the log it would hold up every node for as long as
- *     it takes, with no way back; so one that exceeds {@code steps} changes nothing, and runs again on the leader,
- *     where it can still be given up.
- * <li><b>Statements travel as single POSTs</b>, each with a number, so that one that is sent again is not run
- *     again. They may wait for people, and are answered on threads of their own.
+ * <li><b>A transaction runs twice</b>: first on the leader, then on every node as one command, with the clocks and
+ *     seeds of the first run. It is kept only if it starts after the same entry and gives the same digest of results.
+ *     So a bug in the locking can't make nodes differ; it only causes a conflict. The write lock merely avoids such
+ *     conflicts.
+ * <li><b>The leader appends the COMMIT itself</b>, in a turn of its loop in which the lock is still held. If its
+ *     answer is lost, the session's node finds the transaction's id in its own state, in a table of short-lived keys.
+ * <li><b>"Rolled back" is reported only with proof.</b> Either the leader has not appended the transaction, or the
+ *     state has every entry that could hold it, doesn't have it, and would still remember it ({@code
+ *     TransactionFates}). Without proof the result is "outcome unknown", at the deadline. A client that has lost its
+ *     session can ask any node, by the key of its COMMIT ({@code TransactionClient.settle}). That question goes
+ *     through the log, and takes the place of a COMMIT that has not arrived.
+ * <li><b>The write lock is released when the COMMIT is appended</b>, not when it is applied. Everything appended
+ *     later comes after it in the log, and the next transaction waits until all of that is applied.
+ * <li><b>A heavy write runs as a transaction.</b> As a log entry it would hold up every node until it is done, and
+ *     could not be cancelled. So a write that exceeds {@code steps} changes nothing, and runs again on the leader,
+ *     where it can still be cancelled.
+ * <li><b>Statements travel as single POSTs</b>, each with a number, so that a resent one is not run again. They may
+ *     have to wait for other users, so they are answered on their own threads.
  * </ul>
  */
 @NullMarked
