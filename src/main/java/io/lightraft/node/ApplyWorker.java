@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes committed entries to the state machine, in batches, and tells the loop what came of them. Results are told only
- * after the batch is in the state for good.
+ * Applies committed entries to the state machine in batches, and reports the results to the raft loop. Results are
+ * reported only after the state machine has committed the batch.
  */
 final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
 
@@ -48,22 +48,22 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
 
     record Apply(Message.StorageApply message) implements Task {}
 
-    /** Something that must not happen while entries are applied. */
+    /** An action that must not run while entries are being applied. */
     record BetweenBatches(FutureTask<?> action) implements Task {}
 
     /**
-     * Takes entries again, beginning with the one at which it stands.
+     * Resumes applying, starting with the entry at which the worker is stuck.
      *
-     * @param failed the entry that is applied as a write that failed; 0 for none
-     * @param round counts these
+     * @param failed the index of an entry to apply as a failed write; 0 for none
+     * @param round the sequence number of this task
      */
     record GoOn(long failed, int round) implements Task {}
 
     /**
-     * Promises never to apply an entry, if it can.
+     * Asks the worker to promise never to apply an entry, if it can make that promise.
      *
-     * @param reason why it can't be applied here, for the operator
-     * @param ordered whether an operator wants it
+     * @param reason why the entry can't be applied here, for the operator
+     * @param ordered whether an operator has asked for this
      */
     record GiveUp(long index, String reason, boolean ordered) implements Task {}
 
@@ -81,19 +81,23 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     private final Consumer<StuckEntry> stands;
     private long appliedIndex;
 
-    /** It can't get through the next entry. What it is given is dropped, and comes again behind a {@link GoOn}. */
+    /**
+     * Whether the worker is stuck at the next entry. It then drops all entries; they come again after a {@link GoOn}.
+     */
     private boolean standing;
 
     private int round;
 
-    /** The entry that is to be applied as one that failed; 0 for none. */
+    /** The index of the entry to apply as a failed write; 0 for none. */
     private long failed;
 
     private final List<AppliedEntry<R>> unreported = new ArrayList<>();
 
     /**
-     * @param membershipAfter asks the core, on its loop
-     * @param stands told when an entry can't be applied here, after all results before it
+     * Creates a worker that continues after {@code appliedIndex}.
+     *
+     * @param membershipAfter has the core apply a membership change, on the raft loop
+     * @param stands called when an entry can't be applied here, after all earlier results are reported
      */
     ApplyWorker(
             StateMachine<R> stateMachine,
@@ -113,7 +117,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         this.applied = applied;
     }
 
-    /** Runs something between two batches, and waits for it. Any thread but the worker's own. */
+    /** Runs an action between two batches, and waits for it. May be called on any thread except the worker's own. */
     <T> T runBetween(Callable<T> action) throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(action);
         add(new BetweenBatches(task));
@@ -130,7 +134,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         }
     }
 
-    /** The state is a snapshot's from now on. The worker's thread. */
+    /** Continues after a snapshot that has replaced the state. Called on the worker's thread. */
     void restartAt(long snapshotIndex) {
         appliedIndex = snapshotIndex;
         standing = false;
@@ -175,7 +179,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         for (Message.StorageApply apply : applies) {
             for (Entry entry : apply.entries()) {
                 if (isStopping() || standing) {
-                    // What is committed stays in the log; a long backlog must not hold up the end of the process.
+                    // Committed entries stay in the log. A long backlog must not hold up the shutdown.
                     return;
                 }
                 Invariant.check(
@@ -211,7 +215,10 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         return CommittedEntry.of(entry, stateMachine.skips(entry.index()));
     }
 
-    /** An operator can't have it skipped, as this node would then know other members than the others. */
+    /**
+     * Decodes a membership change. An operator can't skip one, as this node would then disagree with the others about
+     * the members.
+     */
     private static ConfChange change(Entry entry) {
         try {
             return ConfChange.decode(entry);
@@ -222,8 +229,10 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     }
 
     /**
-     * @param responses told together with the results, once all entries are applied
-     * @return false when this node stands at one of them from now on, or stops
+     * Applies and clears the batch, and reports the results. If the batch fails, its entries are applied one by one.
+     *
+     * @param responses reported together with the results, once all entries are applied
+     * @return false if this node is now stuck at one of the entries, or is stopping
      */
     private boolean flush(List<CommittedEntry> batch, List<Message.StorageApply> applies, List<Message> responses) {
         List<CommittedEntry> entries = List.copyOf(batch);
@@ -234,7 +243,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
             try {
                 done = apply(entries, stateMachine::apply);
             } catch (FailedEntryException e) {
-                if (!isStopping()) { // which interrupts what takes long
+                if (!isStopping()) { // stopping interrupts long statements
                     log.warn(
                             "one of the entries up to index {} failed, and they are applied one by one: {}",
                             last,
@@ -258,7 +267,10 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         return true;
     }
 
-    /** @return why not; null when it was done */
+    /**
+     * Applies one entry in a transaction of its own. Returns why it is stuck, or null if it was applied or the node is
+     * stopping.
+     */
     private @Nullable StuckEntry applyAlone(CommittedEntry entry) {
         long index = entry.index();
         if (index == failed) {
@@ -290,7 +302,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         }
     }
 
-    /** Tells how far it has come with what it was given. */
+    /** Reports the entries that were applied before the stuck one, and then the stuck entry. */
     private void reportStuck(StuckEntry end, List<Message.StorageApply> applies) {
         standing = true;
         appliedIndex = end.index() - 1;
@@ -306,7 +318,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         stands.accept(end.in(round));
     }
 
-    /** @return how many were applied */
+    /** Applies entries and records their results. Returns how many were applied. */
     private int apply(List<CommittedEntry> entries, Function<List<CommittedEntry>, List<R>> how) {
         long start = System.nanoTime();
         List<R> results = how.apply(entries);
@@ -328,7 +340,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         }
     }
 
-    /** All writes, and all reads that want them, wait behind what is being applied: an operator should know. */
+    /** Warns about a slow batch. All writes wait for it, and so do the reads that must see them. */
     private static void warnIfSlow(List<CommittedEntry> batch, long nanos) {
         if (nanos > SLOW_NANOS) {
             log.warn(

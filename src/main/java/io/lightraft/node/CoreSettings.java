@@ -4,14 +4,16 @@ import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.raft.api.RaftConfig;
 
-/** Makes the settings of the consensus core from a node's. */
+/** Derives the settings of the consensus core from the node's settings. */
 final class CoreSettings {
 
     private CoreSettings() {}
 
     /**
+     * Returns the core's production settings.
+     *
      * @param applied the state that the core continues from
-     * @param seed of the random part of its election timeouts
+     * @param seed the seed for randomizing election timeouts
      */
     static RaftConfig of(ReplicaConfig config, StateMachine.AppliedEntry applied, long seed) {
         return RaftConfig.production(

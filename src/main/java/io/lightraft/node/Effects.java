@@ -8,7 +8,9 @@ import io.lightraft.node.poison.PoisonEntry;
 import io.lightraft.node.snapshot.FollowerCatchUp;
 import io.lightraft.raft.api.Message;
 
-/** What a {@link ReplicaCore} has its surroundings do: send, store, apply. None of these methods blocks. */
+/**
+ * The side effects that a {@link ReplicaCore} asks for: sending, storing and applying. None of these methods blocks.
+ */
 public interface Effects
         extends ClusterBootstrap.Effects,
                 Healing.Effects,
@@ -17,9 +19,9 @@ public interface Effects
                 PeerStreams.Effects,
                 PoisonEntry.Effects {
 
-    /** Writes to the log, in order. The responses go out when it is durable. */
+    /** Writes to the log, in order. The responses are sent when the write is durable. */
     void store(Message.StorageAppend append);
 
-    /** Applies entries, in order. They come back as {@link ReplicaCore#applied}. */
+    /** Applies entries, in order. The results come back through {@link ReplicaCore#applied}. */
     void apply(Message.StorageApply apply);
 }

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread that owns a {@link ReplicaCore}: it takes what is queued, then at most one tick, then lets the core
- * hand out what follows. A process that was stopped for a while therefore reads its messages before it notices the time,
- * and never ticks in bursts.
+ * The raft loop, the one thread that owns a {@link ReplicaCore}. Each turn runs the queued events, then at most one
+ * tick, and then lets the core hand out its work. So a process that was paused reads its messages before it notices the
+ * time, and never ticks in bursts.
  */
 final class EventLoop implements Runnable {
 
@@ -39,17 +39,21 @@ final class EventLoop implements Runnable {
     private boolean stopping;
     private volatile boolean ended;
 
-    /** @param stopReason why the loop has ended, in words and without a full stop */
+    /**
+     * Creates a loop that is not running yet.
+     *
+     * @param stopReason says why the loop has ended, without a full stop
+     */
     EventLoop(int tickMillis, Supplier<String> stopReason) {
         this.tickNanos = TimeUnit.MILLISECONDS.toNanos(tickMillis);
         this.stopReason = stopReason;
     }
 
     /**
-     * Queues an event; any thread.
+     * Queues an event. May be called on any thread.
      *
-     * @param what for the dump of the last events, should the node fail
-     * @param otherwise run instead, on any thread, when the loop has ended
+     * @param what describes the event in the dump of the last events, should the node fail
+     * @param otherwise runs instead of {@code action}, on any thread, if the loop has ended
      */
     void post(Object what, Runnable action, Runnable otherwise) {
         queue.add(new Event(what, action, otherwise));
@@ -63,10 +67,10 @@ final class EventLoop implements Runnable {
     }
 
     /**
-     * Any thread.
+     * Queues a request that is answered through a future. May be called on any thread.
      *
-     * @param question run on the loop, given the future that it sees to
-     * @return fails with {@link ReplicaException.Stopped} when the loop has ended
+     * @param question runs on the loop, and is responsible for completing the future that it gets
+     * @return the future; fails with {@link ReplicaException.Stopped} if the loop has ended
      */
     <T> CompletableFuture<T> ask(String what, Consumer<CompletableFuture<T>> question) {
         CompletableFuture<T> future = new CompletableFuture<>();
@@ -78,7 +82,10 @@ final class EventLoop implements Runnable {
         return future;
     }
 
-    /** Waits for a short answer; a loop that is busy or has ended is not waited for. */
+    /**
+     * Runs a quick query on the loop and waits for its result. Returns {@code otherwise} if the loop is busy or has
+     * ended.
+     */
     <T> T answer(String what, Supplier<T> question, T otherwise) {
         try {
             return this.<T>ask(what, answer -> answer.complete(question.get()))
@@ -92,9 +99,9 @@ final class EventLoop implements Runnable {
     }
 
     /**
-     * Ends the loop after what is queued now; what comes later is refused.
+     * Ends the loop after the events that are queued now. Later events are refused.
      *
-     * @param last run as the loop's last action, or at once when it has ended by itself
+     * @param last runs as the loop's last action, or at once if the loop has already ended
      */
     void stop(Runnable last) {
         post(
@@ -106,7 +113,7 @@ final class EventLoop implements Runnable {
                 last);
     }
 
-    /** Ends the loop at once: what is queued is refused. To be called on the loop. */
+    /** Ends the loop at once, and refuses the queued events. Must be called on the loop. */
     void end() {
         stopping = true;
     }
@@ -146,7 +153,10 @@ final class EventLoop implements Runnable {
         }
     }
 
-    /** Runs all events, up to a stop: who asked behind it would wait for an answer for ever. */
+    /**
+     * Runs the events until one stops the loop. The rest stay in {@code events} to be refused, or their callers would
+     * wait forever.
+     */
     private void runAll(Deque<Event> events) {
         for (Event event = events.peek(); event != null && !stopping; event = events.peek()) {
             remember(event.what());

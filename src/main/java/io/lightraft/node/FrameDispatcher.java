@@ -19,7 +19,7 @@ final class FrameDispatcher<R> {
 
     void received(long from, Frame frame) {
         if (core.contacts.isDead(from)) {
-            // Of another lane, read late: it would bring the forgotten leader back for a whole election timeout.
+            // A late frame from the other lane would bring the forgotten leader back for a whole election timeout.
             return;
         }
         if (from == core.raft.leaderId()) {
@@ -27,7 +27,7 @@ final class FrameDispatcher<R> {
         }
         core.contacts.heard(from, frame);
         if (frame instanceof Frame.Raft carried) {
-            // A stream was opened by one node; what comes down it speaks for that node only.
+            // A stream belongs to the node that opened it, and may only carry that node's messages.
             boolean genuine =
                     carried.message().from() == from && carried.message().to() == core.raft.id();
             if (genuine
@@ -40,7 +40,7 @@ final class FrameDispatcher<R> {
                 if (carried.message() instanceof Message.InstallSnapshot install) {
                     core.healing.arrived(install);
                     if (core.healing.isOfFollower(install)) {
-                        // What is in a state is committed, and without a leader nobody else says so.
+                        // A state holds only committed entries. Without a leader, nobody else would tell the core so.
                         SnapshotMetadata copy = install.snapshot().metadata();
                         core.raft.step(new Message.Committed(from, core.raft.id(), 0, copy.term(), copy.index()));
                     } else {
@@ -79,9 +79,9 @@ final class FrameDispatcher<R> {
     }
 
     /**
-     * A peer has answered that this node is no member.
+     * Handles a peer's answer that this node is not a member.
      *
-     * @param index up to which the peer has applied the log; 0 when it has no data itself
+     * @param index the peer's applied index; 0 when it has no data itself
      */
     void notMember(long peer, long index) {
         core.removed.notMember(index);

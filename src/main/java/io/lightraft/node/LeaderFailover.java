@@ -12,10 +12,10 @@ import io.lightraft.raft.api.Role;
  */
 final class LeaderFailover {
 
-    /** After that many the election timeout takes over. */
+    /** How often a follower campaigns early. After that, the election timeout takes over. */
     private static final int ATTEMPTS = 3;
 
-    /** Turns between two attempts of one node; the others have theirs in between. */
+    /** The turns between two attempts of one node. The other nodes make their attempts in between. */
     private static final int TURNS_BETWEEN = 3;
 
     private final Raft raft;
@@ -25,7 +25,11 @@ final class LeaderFailover {
     private int waitTicks;
     private int attemptsLeft;
 
-    /** @param turnTicks between two nodes' turns; about the time that an election takes */
+    /**
+     * Creates an instance that is idle until a leader dies.
+     *
+     * @param turnTicks the ticks between two nodes' turns; about the time that an election takes
+     */
     LeaderFailover(Raft raft, PeerContacts contacts, int turnTicks) {
         this.raft = raft;
         this.contacts = contacts;
@@ -41,21 +45,24 @@ final class LeaderFailover {
         }
     }
 
-    /** The reachable voters with lower ids go first. */
+    /** Counts the voters whose turn comes first: the reachable ones with lower ids. */
     private int votersBefore() {
         return (int) raft.confState().voters().stream()
                 .filter(id -> id < raft.id() && contacts.isConnected(id))
                 .count();
     }
 
-    /** Another node asks for votes: if it can win, let it. */
+    /** Postpones this node's turn when another node asks for votes and its log is no shorter. */
     void otherCampaigns(Message.RequestPreVote request) {
         if (request.lastLogIndex() >= raft.lastIndex()) {
             waitTicks = TURNS_BETWEEN * turnTicks;
         }
     }
 
-    /** Does nothing once the term is another one, since another node has campaigned then. */
+    /**
+     * Campaigns when it is this node's turn. Does nothing once the term has changed, since another node has campaigned
+     * then.
+     */
     void tick() {
         if (raft.leaderId() == 0 && raft.term() == deadLeadersTerm && attemptsLeft > 0 && --waitTicks <= 0) {
             attemptsLeft--;

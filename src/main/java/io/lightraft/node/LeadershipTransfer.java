@@ -11,10 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Follows a leadership transfer (thesis §3.10), and completes the requests of those who asked for it. Owned by the raft
- * loop.
- */
+/** Starts a leadership transfer (thesis §3.10), and tells the caller how it ended. Owned by the raft loop. */
 final class LeadershipTransfer {
 
     private final Raft raft;
@@ -30,8 +27,10 @@ final class LeadershipTransfer {
     }
 
     /**
-     * @param to a raft id, 0 for the voter that is furthest
-     * @param answer completes when this node knows {@code to} as its leader, and at once when it leads already
+     * Starts a transfer.
+     *
+     * @param to the successor's raft id, or 0 for the most up-to-date voter
+     * @param answer completes when this node knows {@code to} as its leader, or at once if {@code to} leads already
      */
     void begin(long to, CompletableFuture<Void> answer, long newDeadlineMillis) {
         if (raft.role() != Role.LEADER) {
@@ -68,7 +67,7 @@ final class LeadershipTransfer {
                 .orElse(0L);
     }
 
-    /** Called in each turn of the loop. */
+    /** Answers the caller once the transfer has succeeded or failed. Called in each turn of the loop. */
     void completeIfDecided(long nowMillis) {
         CompletableFuture<Void> waiting = future;
         if (waiting == null) {

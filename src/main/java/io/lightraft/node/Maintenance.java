@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Makes snapshots, and rewrites the database file without free space, when an operator asks for it. Any thread. */
+/** Makes snapshots, and rewrites the database file without free space, when an operator asks for it. Thread-safe. */
 public final class Maintenance {
 
     private final Snapshots snapshots;
@@ -20,7 +20,11 @@ public final class Maintenance {
     private final ApplyWorker<?> apply;
     private final Consumer<Throwable> fail;
 
-    /** @param fail ends the node */
+    /**
+     * Creates the maintenance operations of one replica.
+     *
+     * @param fail stops the node
+     */
     Maintenance(Snapshots snapshots, LogCompaction compaction, ApplyWorker<?> apply, Consumer<Throwable> fail) {
         this.snapshots = snapshots;
         this.compaction = compaction;
@@ -29,8 +33,8 @@ public final class Maintenance {
     }
 
     /**
-     * Makes a snapshot of this node's state now. The log stays: a follower that lags by some entries would need all of the
-     * snapshot otherwise.
+     * Makes a snapshot of this node's state now. The log is not compacted, or a follower that lags by a few entries
+     * would need the whole snapshot.
      *
      * @return the snapshot's index; fails when it can't be made, or not within the timeout
      */
@@ -39,10 +43,10 @@ public final class Maintenance {
     }
 
     /**
-     * Gives the room that deleted rows have left in this node's file back to the disk, by a fresh file that takes the
-     * place of the old one. Nothing is applied here meanwhile, so don't ask all nodes at the same moment.
+     * Frees the disk space of deleted rows, by replacing this node's file with a fresh one. This node applies nothing
+     * meanwhile, so don't run it on all nodes at once.
      *
-     * @return fails when it can't be done, or not within the timeout
+     * @return the file's size before and after; fails when it can't be done, or not within the timeout
      */
     public CompletableFuture<FileSizes> rewriteFile(Duration timeout) {
         return snapshots
@@ -68,17 +72,20 @@ public final class Maintenance {
         return sizes;
     }
 
-    /** See {@link LogCompaction#keepUnsaved}. */
+    /** Keeps the log entries after {@code savedIndex} for the backup. See {@link LogCompaction#keepUnsaved}. */
     public void keepUnsaved(long savedIndex) {
         compaction.keepUnsaved(savedIndex);
     }
 
-    /** See {@link LogCompaction#droppedFrom}. */
+    /**
+     * Returns the first entry from {@code index} on that was applied as a failed write. See {@link
+     * LogCompaction#droppedFrom}.
+     */
     public long failedFrom(long index) {
         return compaction.droppedFrom(index);
     }
 
-    /** All commands that were applied since the start. */
+    /** Returns the total size of the commands applied since the node started. */
     public long appliedBytes() {
         return compaction.appliedBytes();
     }

@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * A running replica: a {@link ReplicaCore} with its loop, its storage worker and its apply worker. What fails in any of
- * them (not a statement, but the node) stops all of it at once and for good, and says why.
+ * A running replica: a {@link ReplicaCore} with its loop, its storage worker and its apply worker. If any of them
+ * fails, the whole replica stops for good and reports why. A failed statement is not such a failure.
  */
 public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
@@ -74,11 +74,13 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     private volatile ReplicaStatus lastStatus;
 
     /**
-     * @param incarnation names this run of the process; random, as it also seeds everything random here
+     * Creates a replica, which runs after {@link #start}.
+     *
+     * @param incarnation identifies this run of the process; must be random, as it also seeds all randomness here
      * @param durableLog closed with this replica
      * @param transport not started yet, or started with this replica afterwards; closed with it
      * @param snapshots closed with this replica
-     * @param onFailure told once, on the failing thread, when the replica stops by itself
+     * @param onFailure called once, on the failing thread, when the replica stops by itself
      * @throws StateAheadOfLogException when the log does not reach up to what the state machine holds
      */
     public Replica(
@@ -170,9 +172,9 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     }
 
     /**
-     * Gives up an entry at which this node stands, on all nodes, also for members that are lost.
+     * Gives up the entry at which this node is stuck, on all nodes and on behalf of the {@code missing} members.
      *
-     * @return completes when this node has got past it; see {@link PoisonEntry#order} for how it fails
+     * @return completes when this node has got past the entry; see {@link PoisonEntry#order} for how it fails
      */
     public CompletableFuture<Void> skip(long index, List<Integer> missing, Duration timeout) {
         List<Long> ids = missing.stream().map(RaftIds::of).toList();
@@ -205,16 +207,16 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     }
 
     /**
-     * On the leader: changes the membership.
+     * Changes the membership. Works on the leader only.
      *
-     * @return completes when all of it is in force; see {@link MembershipChanges#propose} for how it fails
+     * @return completes when the whole change is in force; see {@link MembershipChanges#propose} for how it fails
      */
     public CompletableFuture<Void> changeMembers(MemberRequest request, Duration timeout) {
         return loop.ask("change members", future -> core.membership.propose(request, future, core.deadline(timeout)));
     }
 
     /**
-     * On the leader: lets another voter lead.
+     * Transfers the leadership to another voter. Works on the leader only.
      *
      * @return completes when this node knows the new leader
      */
@@ -222,7 +224,10 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         return transfer(RaftIds.of(nodeId), timeout);
     }
 
-    /** Lets the voter lead that is furthest, if this node leads, and waits for it for an election timeout. */
+    /**
+     * If this node leads, transfers the leadership to the most up-to-date voter. Waits for one election timeout at
+     * most.
+     */
     public void handOver() {
         long timeoutMillis = (long) config.electionTimeoutTicks() * config.tickMillis();
         transfer(0, Duration.ofMillis(timeoutMillis))
@@ -256,17 +261,17 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 .orElse(null);
     }
 
-    /** Takes what other nodes send. */
+    /** Returns the handler for frames from other nodes. */
     public FrameHandler frames() {
         return events;
     }
 
-    /** How far this node has applied the log. Any thread. */
+    /** Returns the index up to which this node has applied the log. Thread-safe. */
     public long appliedIndex() {
         return appliedIndex;
     }
 
-    /** How long it took to make the log durable, for which every write waits. */
+    /** How long each sync of the log took. Every write waits for one. */
     public Durations logSyncs() {
         return storage.syncs;
     }
@@ -283,17 +288,21 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         loop.post(new ReplicaEvents.Report("applied", entries.size()), () -> core.applied(entries, responses));
     }
 
-    /** What an operator asks of this node's own files. */
+    /** Returns the operations that an operator can run on this node's own files. */
     public Maintenance maintenance() {
         return maintenance;
     }
 
-    /** What this node needs is gone, so it stops. */
+    /** Stops this node because something it needs, such as its data directory, is gone. */
     public void lost(Throwable cause) {
         fail(cause);
     }
 
-    /** There is less room on the disk than is to be kept free, in words; null when there is enough. */
+    /**
+     * Reports whether the disk has less free space than the configured minimum.
+     *
+     * @param shortage describes the shortage; null when there is enough space
+     */
     public void lowOnDisk(@Nullable String shortage) {
         space.low(shortage);
     }
@@ -302,7 +311,10 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         loop.post("disk shortage: " + shortage, () -> core.health.shortage(shortage, standsStill));
     }
 
-    /** Waits until nothing that was given to this replica is open any more, or for so long; then it takes nothing more. */
+    /**
+     * Waits until all pending requests are answered, or until the timeout. Once they are, the replica refuses new
+     * requests.
+     */
     public void drain(Duration timeout) {
         CompletableFuture<Boolean> idle = new CompletableFuture<>();
         loop.post(
@@ -319,7 +331,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         }
     }
 
-    /** Stops the threads and closes the log and the transport. The state machine is its owner's to close. */
+    /** Stops the threads, and closes the log and the transport. The state machine must be closed by its owner. */
     @Override
     public void close() {
         if (closed) {
@@ -337,7 +349,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         durableLog.close();
     }
 
-    /** What is short comes to its end; a statement that takes minutes can't be waited for. */
+    /** Ends the apply worker. Short work gets time to finish; a statement that takes minutes is interrupted. */
     private void endApply() {
         for (int i = 0; i < 3 && !threads.join("apply", APPLY_TIMEOUT); i++) {
             stateMachine.interrupt();
@@ -386,13 +398,13 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
             if (failure != null || closed) {
                 return;
             }
-            if (drained) { // what is applied until then may ask the loop, which has ended
+            if (drained) { // the apply worker may still ask the loop, which has ended
                 log.info("while this node was being stopped: {}", String.valueOf(cause));
                 return;
             }
             failure = String.valueOf(cause.getMessage() == null ? cause : cause.getMessage());
         }
-        // What was put into words for an operator is the last thing that is said; the rest is for us.
+        // Our own exceptions have a message for the operator, which is logged last. The stack trace is for developers.
         log.atLevel(cause.getClass().getName().startsWith("io.lightraft.") ? Level.DEBUG : Level.ERROR)
                 .setCause(cause)
                 .log("where this node failed");

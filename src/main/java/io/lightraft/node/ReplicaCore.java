@@ -47,9 +47,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica without its threads: the consensus core with what this node proposes, accepts as a leader, and reads.
- * Deterministic: time, randomness and the wall clock are handed in. All methods are called on the raft loop; events
- * first, then {@link #turn}.
+ * One replica without its threads: the consensus core, plus this node's proposals, its intake as a leader, and its
+ * reads. It is deterministic: time, randomness and the wall clock are passed in. All methods are called on the raft
+ * loop; events first, then {@link #turn}.
  */
 public final class ReplicaCore<R> {
 
@@ -59,7 +59,7 @@ public final class ReplicaCore<R> {
     private static final int TELL_CLOCK_MILLIS = 5000;
     private static final int UPGRADE_TIMEOUT_MILLIS = 10_000;
 
-    /** How long a member is looked for at one of its addresses. */
+    /** How long one address of a member is tried before the other one, in election timeouts. */
     private static final int ADDRESS_ELECTION_TIMEOUTS = 5;
 
     private final ReplicaConfig config;
@@ -173,33 +173,37 @@ public final class ReplicaCore<R> {
         return nowMillis;
     }
 
-    /** When something that is asked for now has to be done. */
+    /** Returns the deadline of a request that starts now. */
     long deadline(Duration timeout) {
         return nowMillis + timeout.toMillis();
     }
 
-    /** @param repeatable applied a second time it does nothing and gives the first result */
+    /**
+     * Proposes a command, unless this node was removed.
+     *
+     * @param repeatable whether applying the command a second time does nothing and returns the first result
+     */
     void propose(byte[] command, boolean repeatable, CompletableFuture<R> future, long timeoutMillis) {
         if (!refuses(future)) {
             proposals.propose(command, repeatable, future, timeoutMillis);
         }
     }
 
-    /** Completes once a read here is linearizable, with the index up to which this node has applied the log. */
+    /** Completes the future with the applied index, as soon as a local read is linearizable. */
     void readIndex(CompletableFuture<Long> future, long deadlineMillis) {
         if (!refuses(future)) {
             reads.await(future, deadlineMillis);
         }
     }
 
-    /** A node that is no member hears nothing any more. */
+    /** Fails the future and returns true if this node was removed, because it would never get an answer. */
     private boolean refuses(CompletableFuture<?> future) {
         return removed.wasRemovedAtLastTick()
                 && future.completeExceptionally(new ReplicaException.NoLeader("this node was removed from the cluster."
                         + " Nothing was done; connect to one that is a member, or read with level none."));
     }
 
-    /** An acknowledgement of the storage worker. */
+    /** Handles an acknowledgement from the storage worker. */
     void stored(Message response) {
         health.answered();
         raft.step(response);
@@ -217,7 +221,7 @@ public final class ReplicaCore<R> {
         return donor == 0 ? null : new Healing.CopyRequest(donor, poison.index());
     }
 
-    /** The end of {@link Effects#replaceState}. */
+    /** Called when {@link Effects#replaceState} has finished. */
     void stateReplaced() {
         snapshotsInstalled++;
         forgetFormerState();
@@ -242,7 +246,7 @@ public final class ReplicaCore<R> {
         }
     }
 
-    /** The apply worker has reached a membership change. */
+    /** Applies a membership change that the apply worker has reached. */
     ApplyWorker.After applyConfChange(ConfChange change) {
         ConfState after = raft.applyConfChange(change);
         members.changed(change, after);
@@ -250,7 +254,7 @@ public final class ReplicaCore<R> {
         return new ApplyWorker.After(after, members.list());
     }
 
-    /** The state is that of a snapshot now. */
+    /** Adopts the members of a snapshot that has replaced the state. */
     void membersReplaced(List<Member> replicated) {
         members.replaced(replicated);
         streams.update();
@@ -261,7 +265,7 @@ public final class ReplicaCore<R> {
         bootstrap.lost(peer);
         raft.reportUnreachable(peer);
         if (peer == raft.leaderId()) {
-            readiness.leaderChanged(true); // what is asked of it may not arrive, though its heartbeats do
+            readiness.leaderChanged(true); // requests to the leader may get lost, even if its heartbeats arrive
         }
     }
 
@@ -273,14 +277,14 @@ public final class ReplicaCore<R> {
         }
     }
 
-    /** The peer's process is gone. */
+    /** Called when a peer's process seems to have ended. */
     void presumedDead(long peer) {
         contacts.died(peer);
         bootstrap.lost(peer);
         failover.died(peer);
     }
 
-    /** Ends a turn of the loop: at most one tick, then everything that follows from the events. */
+    /** Ends a turn of the loop: runs at most one tick, then does all the work that results from the events. */
     void turn(long now, boolean tick) {
         now(now);
         if (tick) {
@@ -290,7 +294,7 @@ public final class ReplicaCore<R> {
         noteLeader();
         transfer.completeIfDecided(nowMillis);
         healing.replaceStateIfReady();
-        // Where a snapshot is still to come, or nothing is applied, nobody would see what became of them.
+        // Hold proposals back while a snapshot may still come or nothing is applied: their outcome would not be seen.
         if (readiness.wasEverProven() && health.standstill() == null) {
             proposals.flush();
         }
@@ -309,11 +313,12 @@ public final class ReplicaCore<R> {
         return raft.hasReady();
     }
 
-    /** Sets the time that counts for the events that follow. */
+    /** Sets the current time for the events that follow. */
     public void now(long millis) {
         long wallMillis = wallClockMillis.getAsLong();
         if (nowMillis != 0) {
-            // While a machine sleeps only its wall clock goes on. If that was merely set, it costs a moment of doubt.
+            // While a machine sleeps, only its wall clock advances. If the clock was merely set, the node is briefly
+            // not ready.
             readiness.passed(Math.max(millis - nowMillis, wallMillis - nowWallMillis), millis);
         }
         nowWallMillis = wallMillis;
@@ -321,7 +326,7 @@ public final class ReplicaCore<R> {
         proposals.now(millis);
     }
 
-    /** Calls back once nobody waits for this replica's answer any more. */
+    /** Runs the callback once no request waits for an answer from this replica. */
     void whenIdle(Runnable callback) {
         idleCallback = callback;
     }
@@ -335,7 +340,7 @@ public final class ReplicaCore<R> {
         poison.stop(reason);
     }
 
-    /** Null when it never heard of one. */
+    /** Returns how long ago this node last heard from a leader, or null if it never has. */
     @Nullable
     Duration leaderContactAge() {
         Long doubted = readiness.doubtedSinceMillis();

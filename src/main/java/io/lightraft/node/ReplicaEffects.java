@@ -30,7 +30,10 @@ final class ReplicaEffects implements Effects {
         this.snapshots = snapshots;
     }
 
-    /** Names the workers, before the loop starts: they need the core, which needs these effects. */
+    /**
+     * Sets the workers, before the loop starts. The constructor can't take them: they need the core, which needs this
+     * object.
+     */
     void drive(StorageWorker storage, ApplyWorker<?> apply) {
         workers = new Workers(storage, apply);
     }
@@ -94,7 +97,7 @@ final class ReplicaEffects implements Effects {
         keptLogIndex = index;
     }
 
-    /** How far the log may be shortened at most. Any thread. */
+    /** Returns the highest index up to which the log may be compacted. Thread-safe. */
     long keptLogIndex() {
         return Math.min(snapshots.oldestInUse(), keptLogIndex);
     }

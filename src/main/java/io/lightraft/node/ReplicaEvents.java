@@ -11,7 +11,7 @@ import io.lightraft.transport.frame.FrameHandler;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Turns calls of the transport, the log and the snapshots into events of the raft loop. Any thread. */
+/** Turns calls from the transport, the log and the snapshots into events of the raft loop. Thread-safe. */
 final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listener {
 
     private final EventLoop loop;
@@ -24,10 +24,14 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
     private final DiskSpace space;
     private final Consumer<Throwable> fail;
 
-    /** An event, for the dump of the last ones; put into words only there. */
+    /** Describes an event for the dump of the last events. It is formatted only if the dump is written. */
     record Report(String what, long number) {}
 
-    /** @param fail ends the node */
+    /**
+     * Creates the listener of one replica.
+     *
+     * @param fail stops the node
+     */
     ReplicaEvents(
             EventLoop loop,
             ReplicaCore<?> core,

@@ -6,21 +6,28 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The threads of a replica, named after the node and their work. What escapes from one of them ends the replica. */
+/**
+ * The threads of a replica, named after the node and their work. An uncaught exception in any of them stops the
+ * replica.
+ */
 final class ReplicaThreads {
 
     private final int nodeId;
     private final Consumer<Throwable> onFault;
     private final Map<String, Thread> threads = new ConcurrentHashMap<>();
 
-    /** @param onFault told on the thread at fault */
+    /**
+     * Creates an empty set of threads.
+     *
+     * @param onFault called with an uncaught exception, on the thread that threw it
+     */
     ReplicaThreads(int nodeId, Consumer<Throwable> onFault) {
         this.nodeId = nodeId;
         this.onFault = onFault;
     }
 
     void start(String name, Runnable work) {
-        // Daemons: how long its process lives is the program's own business.
+        // These are daemon threads, because the application decides how long its process lives.
         Thread thread = new DaemonThreads(nodeId, name).newThread(() -> {
             try {
                 work.run();
@@ -32,7 +39,7 @@ final class ReplicaThreads {
         thread.start();
     }
 
-    /** Waits for the thread's end, if it was started; false when it has not come. */
+    /** Waits for a thread to end, if it was started. Returns false if it is still running after the timeout. */
     boolean join(String name, Duration timeout) {
         Thread thread = threads.get(name);
         if (thread == null) {

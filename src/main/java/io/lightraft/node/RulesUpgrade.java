@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a newer version of the rules in force, on the leader, once all members know it. A new cluster begins by those that all
- * know: nodes of two releases may be in it. Owned by the raft loop.
+ * On the leader, puts a newer version of the rules in force once all members know it. A new cluster starts with the
+ * newest version that all its nodes know, since they may run different releases. Owned by the raft loop.
  */
 final class RulesUpgrade<R> {
 
@@ -25,8 +25,10 @@ final class RulesUpgrade<R> {
     private boolean underWay;
 
     /**
+     * Creates the upgrader of one replica.
+     *
      * @param allowed see {@link io.lightraft.node.api.ReplicaConfig#mayUpgrade}
-     * @param propose takes a command and what it completes; in the end it does, if only with a failure
+     * @param propose proposes a command, and always completes the future in the end, if only with a failure
      */
     RulesUpgrade(
             RulesVersions rules,
@@ -41,7 +43,7 @@ final class RulesUpgrade<R> {
         this.propose = propose;
     }
 
-    /** To be called now and then on the leader. */
+    /** Proposes a newer version if all members know it. Call it regularly on the leader. */
     void raiseIfAllKnow() {
         int known = knownToAll();
         int inForce = rules.inForce().getAsInt();
@@ -58,7 +60,10 @@ final class RulesUpgrade<R> {
         propose.accept(rules.raise().apply(isNew ? leastKnown() : known), raised);
     }
 
-    /** Of those who have told: a new cluster may begin while a node is missing. */
+    /**
+     * Returns the newest version known to all members that have reported one. A new cluster may start while a node is
+     * missing.
+     */
     private int leastKnown() {
         return raft.confState().members().stream()
                 .mapToInt(id -> id == raft.id() ? rules.newest() : contacts.newestRules(id))

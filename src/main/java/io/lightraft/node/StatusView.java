@@ -33,6 +33,8 @@ final class StatusView {
     private final Supplier<@Nullable String> standstill;
 
     /**
+     * Creates the view of one replica.
+     *
      * @param situation what this node waits for before it is part of a cluster; null once it is
      * @param standstill what keeps this node from applying anything; null when nothing does
      */
@@ -79,7 +81,7 @@ final class StatusView {
                 members);
     }
 
-    /** Why there is no answer: mostly how many voters this node can talk to, itself included. */
+    /** Explains why a request got no answer. Usually it says how many voters this node can reach, itself included. */
     String whyNoAnswer() {
         @Nullable String waitsFor = situation.get();
         @Nullable String standsStill = standstill.get();
@@ -108,12 +110,17 @@ final class StatusView {
         return emptied != null ? emptied : soughtElsewhere();
     }
 
-    /** A leader that finds this node is proof enough. */
+    /**
+     * Explains why the others may look for this node at another address. Null if a leader is known, as it has found
+     * this node.
+     */
     private @Nullable String soughtElsewhere() {
         return raft.leaderId() == 0 ? known.soughtElsewhere(raft.id()) : null;
     }
 
-    /** Nobody can be elected then, however long the nodes wait. Null while there is hope. */
+    /**
+     * Explains that too many voters have lost their data for a leader ever to be elected. Null if that is not the case.
+     */
     private @Nullable String emptiedMajority() {
         int voters = raft.confState().voters().size();
         boolean noHope = raft.leaderId() == 0 && voters - blankVoters().size() <= voters / 2;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Writes the log: everything that has queued up, one fsync, and only then the promises that waited for it. Any failure
- * ends the node; nothing is tried twice.
+ * Writes the log. It writes everything that is queued, does one fsync, and only then sends the responses that waited
+ * for it. Any failure stops the node; nothing is retried.
  */
 final class StorageWorker extends Worker<StorageWorker.Task> {
 
@@ -33,7 +33,11 @@ final class StorageWorker extends Worker<StorageWorker.Task> {
     private final SnapshotInstaller installer;
     private HardState written;
 
-    /** @param release takes what may be sent now: to peers, or to the core itself */
+    /**
+     * Creates a worker for this log.
+     *
+     * @param release sends a response, to a peer or to the core itself, once its write is durable
+     */
     StorageWorker(DurableLog log, Consumer<Message> release, SnapshotInstaller installer) {
         super(MAX_TASKS_PER_SYNC);
         this.log = log;
@@ -67,7 +71,7 @@ final class StorageWorker extends Worker<StorageWorker.Task> {
         }
     }
 
-    /** Whether it has to be on disk before its responses go. */
+    /** Writes one append. Returns whether the log must be synced before its responses are sent. */
     private boolean write(Message.StorageAppend append) throws InterruptedException {
         if (!append.snapshot().isEmpty()) {
             installer.install(append);
@@ -81,7 +85,10 @@ final class StorageWorker extends Worker<StorageWorker.Task> {
         return mustSync;
     }
 
-    /** A commit index alone promises nothing and may go to disk with the next batch. */
+    /**
+     * Whether the term or vote has changed. A commit index alone promises nothing, and may go to disk with the next
+     * batch.
+     */
     private boolean isPromise(HardState hardState) {
         return !hardState.isEmpty() && (hardState.term() != written.term() || hardState.vote() != written.vote());
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A thread that takes all that has queued up, and does it in one go. */
+/** A thread that takes all queued tasks and handles them as one batch. */
 abstract class Worker<T> implements Runnable {
 
     private final BlockingQueue<Optional<T>> queue = new LinkedBlockingQueue<>();
@@ -21,13 +21,13 @@ abstract class Worker<T> implements Runnable {
         queue.add(Optional.of(item));
     }
 
-    /** Ends the thread after what it has at hand; never by an interrupt, which would close the files it works on. */
+    /** Ends the thread after its current batch. It is never interrupted, as that would close the files it works on. */
     void stop() {
         stopping = true;
         queue.add(Optional.empty());
     }
 
-    /** Whether {@link #work} should leave off where that loses nothing. */
+    /** Whether the worker is stopping. {@link #work} should then return as soon as it safely can. */
     final boolean isStopping() {
         return stopping;
     }

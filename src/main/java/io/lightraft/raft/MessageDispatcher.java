@@ -47,8 +47,8 @@ final class MessageDispatcher {
     }
 
     /**
-     * Whether this is a campaign while a leader is heard from. A server that was cut off or removed must not depose it
-     * (thesis §4.2.3). A leadership transfer may.
+     * Whether the message asks for a vote while this node still hears from a leader. A server that was cut off or
+     * removed must not depose that leader (thesis §4.2.3). A leadership transfer may.
      */
     private boolean isDisruptive(Message message) {
         boolean campaign =
@@ -63,7 +63,7 @@ final class MessageDispatcher {
         boolean asked = message instanceof RequestPreVote
                 || (message instanceof RequestPreVoteResponse response && !response.reject());
         if (asked) {
-            // It carries the term of a campaign that has not begun: no server is in it yet.
+            // The message carries the term of an election that has not begun. No server is in that term yet.
             return;
         }
         boolean fromLeader =
@@ -74,7 +74,8 @@ final class MessageDispatcher {
     private void onOldTerm(Message message) {
         boolean stuckLeader = message instanceof Heartbeat || message instanceof AppendEntries;
         if (stuckLeader && (state.config.has(Feature.CHECK_QUORUM) || state.config.has(Feature.PRE_VOTE))) {
-            // It may ignore this node's campaigns. This response shows it the newer term, so that it steps down.
+            // The stale leader may ignore this node's campaigns. This response shows it the newer term, so it steps
+            // down.
             state.outbox.send(new AppendEntriesResponse(state.id(), message.from(), state.term(), 0, false, 0, 0));
         } else if (message instanceof RequestPreVote) {
             // Without an answer a candidate of an older term would never learn of the newer one.

@@ -53,7 +53,7 @@ public final class Raft {
     }
 
     /**
-     * Takes a message in, from a peer or from one of this node's own workers. Messages may come late, twice or in any
+     * Handles a message from a peer or from one of this node's own workers. Messages may come late, twice or in any
      * order.
      */
     public void step(Message message) {
@@ -62,7 +62,7 @@ public final class Raft {
         }
     }
 
-    /** Whether a message answers one of this node's, but comes from a node that is no member. */
+    /** Whether the message is a response from a node that is not a member. */
     boolean isResponseOfNonMember(Message message) {
         boolean answer = message instanceof Message.AppendEntriesResponse
                 || message instanceof Message.RequestVoteResponse
@@ -81,7 +81,7 @@ public final class Raft {
         return proposeEntries(entries);
     }
 
-    /** Proposes a change of the membership; it takes effect when it is applied. */
+    /** Proposes a membership change. It takes effect when it is applied. */
     public ProposeResult proposeConfChange(ConfChange change) {
         return proposeEntries(List.of(new Entry(0, 0, change.entryType(), change.encode())));
     }
@@ -92,26 +92,26 @@ public final class Raft {
     }
 
     /**
-     * To be called for each committed membership change, in order, when the apply worker has reached it, and before
-     * that is reported by {@link StorageApplyResponse}.
+     * Applies a committed membership change. Call it for each change, in order, when the apply worker reaches the
+     * change and before {@link StorageApplyResponse} reports it.
      *
-     * @return the membership from now on
+     * @return the new membership
      */
     public ConfState applyConfChange(ConfChange change) {
         return state.membership.apply(change);
     }
 
     /**
-     * Asks for the index to read at; the answer is a {@link ReadState} with the same context. It may get lost: then
-     * ask again, with a context that was never used before.
+     * Asks for the index to read at. The answer is a {@link ReadState} with the same context. If the request gets lost,
+     * ask again with a context that was never used before.
      */
     public void readIndex(String context) {
         state.behaviour().onReadIndex(new Message.ReadIndex(state.id(), state.id(), 0, context));
     }
 
     /**
-     * Asks for {@code to} as the next leader (thesis §3.10). The present one takes no proposals until that has
-     * happened, for one election timeout at most.
+     * Asks to make {@code to} the next leader (thesis §3.10). The current leader takes no proposals until the transfer
+     * is done, for one election timeout at most.
      */
     public void transferLeadership(long to) {
         state.behaviour().transferLeadership(to);
@@ -119,16 +119,16 @@ public final class Raft {
 
     /**
      * Makes a leader that can't do its work a follower, without waiting for its peers. The voter with the longest log
-     * is asked to campaign at once, if it was heard from lately. Does nothing in other roles.
+     * is asked to campaign at once, if it was recently active. Does nothing in other roles.
      *
-     * @param reason for the listener, a word or two in lower case
+     * @param reason a word or two in lower case, for the listener
      */
     public void stepDown(String reason) {
         state.behaviour().stepDown(reason);
     }
 
     /**
-     * Whether this leader's own removal stands in its log: with {@link RaftConfig.Feature#LIVE_AFTER_CHANGES} it
+     * Whether this leader's log contains its own removal. With {@link RaftConfig.Feature#LIVE_AFTER_CHANGES} it then
      * appends nothing more, and proposals wait for the next leader.
      */
     public boolean isLeaving() {
@@ -136,10 +136,10 @@ public final class Raft {
     }
 
     /**
-     * Begins a new cluster on a node that has nothing: as if a snapshot had come that all members have. The storage
-     * worker installs it like any other.
+     * Starts a new cluster on a node without data, as if a snapshot had arrived that all members have. The storage
+     * worker installs it like any other snapshot.
      *
-     * @param beginning the members, and where the log begins
+     * @param beginning the first members, and the index and term where the log begins
      */
     public void bootstrap(SnapshotMetadata beginning) {
         Invariant.check(
@@ -149,10 +149,10 @@ public final class Raft {
     }
 
     /**
-     * Takes {@code leader} for the leader of {@code term} before any message of that term, on a node that has nothing.
-     * It counts as having voted for it, as its real vote in this term may be forgotten.
+     * Makes a node without a log follow {@code leader} in {@code term}, before any message of that term has arrived.
+     * This counts as a vote for that leader, because the node may have forgotten its real vote in this term.
      *
-     * @return false when the term is over, or this node knows of another leader or vote in it
+     * @return false if the term is over, or this node has voted for another node in it
      */
     public boolean follow(long term, long leader) {
         Invariant.check(lastIndex() == 0, "only a node without a log can have forgotten its vote");
@@ -166,8 +166,8 @@ public final class Raft {
     }
 
     /**
-     * The disk of {@code id} was emptied: what it acknowledged to this leader no longer counts, and it is sent nothing
-     * until it answers again.
+     * Discards what peer {@code id} has acknowledged to this leader, because its disk was emptied. The peer is sent no
+     * entries until it answers again.
      */
     public void forgetProgress(long id) {
         Invariant.check(id != state.id(), "a leader can't forget its own log");
@@ -182,50 +182,57 @@ public final class Raft {
                 && !state.behaviour().isConfChangePending();
     }
 
-    /** While held back, this node starts no election, not even when its leader asks for one. */
+    /** Sets whether this node is kept from starting elections, even when its leader asks for one. */
     public void holdBack(boolean heldBack) {
         state.elections.holdBack(heldBack);
     }
 
-    /** While paused, no committed entries are handed out to be applied; those that were are not called back. */
+    /** Pauses or resumes handing out committed entries to be applied. Entries already handed out are not recalled. */
     public void pauseApplying(boolean paused) {
         state.log.holdApplying(paused);
     }
 
-    /** The apply worker has dropped what it was given and has not applied; all that will be handed out again. */
+    /** Hands out all unapplied entries again. Call it after the apply worker has dropped them. */
     public void applyAgain() {
         state.log.applyAgain();
     }
 
-    /** Whether entries are on their way through the apply worker. */
+    /** Whether the apply worker has entries that it has not reported as applied yet. */
     public boolean isApplying() {
         return state.log.isApplying();
     }
 
     /**
-     * Whether a copy of another node's state as of this entry may replace this node's: the entry is committed and in
-     * this node's own durable log, no later one was handed out to be applied, and no snapshot is about to be installed.
+     * Whether a copy of another node's state, as of this entry, may replace this node's state. The entry must be
+     * committed and in this node's durable log. No later entry may have been handed out to be applied, and no snapshot
+     * may be pending.
      */
     public boolean isAhead(long index, long term) {
         return state.log.isAhead(index, term);
     }
 
-    /** Lets a follower vote at once, without a timeout. To be called when the leader is known to be dead. */
+    /**
+     * Makes a follower forget its leader, so it can vote without waiting for a timeout. Call it when the leader is
+     * known to be dead.
+     */
     public void forgetLeader() {
         state.behaviour().forgetLeader();
     }
 
-    /** Tells a leader that messages to a peer were lost lately, or may have been. */
+    /** Tells a leader that recent messages to a peer may have been lost. */
     public void reportUnreachable(long id) {
         state.behaviour().reportUnreachable(id);
     }
 
-    /** Must be called once for each snapshot that was sent: nothing else is sent to {@code id} before. */
+    /**
+     * Reports whether a snapshot was delivered. Call it once for each snapshot sent: until then {@code id} gets no more
+     * entries.
+     */
     public void reportSnapshot(long id, boolean success) {
         state.behaviour().reportSnapshot(id, success);
     }
 
-    /** Entries that the storage did not have in memory may be there now. */
+    /** Retries the work that needed entries which the storage did not have in memory. */
     public void retryUnavailable() {
         state.log.retry();
         state.behaviour().retryUnavailable();
@@ -235,7 +242,7 @@ public final class Raft {
         return readyMaker.hasReady();
     }
 
-    /** What the node has to do now. The core counts on it from here on, and does not say it again. */
+    /** Returns what the node has to do now. The core assumes that it will be done, and does not return it again. */
     public Ready ready() {
         return readyMaker.next();
     }
@@ -252,7 +259,7 @@ public final class Raft {
         return state.term();
     }
 
-    /** 0 while unknown. */
+    /** Returns the leader's raft id, or 0 if no leader is known. */
     public long leaderId() {
         return state.leaderId();
     }
@@ -285,7 +292,7 @@ public final class Raft {
         return state.tracker.confState();
     }
 
-    /** All members by id, this node included; empty unless it leads. */
+    /** Returns the status of all members by id, this node included. Empty unless this node leads. */
     public SortedMap<Long, PeerStatus> peers() {
         SortedMap<Long, PeerStatus> peers = new TreeMap<>();
         if (state.role() == Role.LEADER) {
@@ -299,7 +306,7 @@ public final class Raft {
         return new PeerStatus(peer.matchIndex(), replicating, peer.isLearner(), peer.isRecentActive());
     }
 
-    /** The state of the paper's figure 2, for the report of a node that failed. */
+    /** Describes the state from figure 2 of the paper, for the report of a failed node. */
     @Override
     public String toString() {
         return "role=" + role() + " term=" + term() + " vote=" + state.vote() + " commit=" + commitIndex() + " applied="
@@ -311,7 +318,7 @@ public final class Raft {
         return state.tracker;
     }
 
-    /** Sets the election time-out until the next change of term or role. Only tests call it. */
+    /** Sets the election timeout until the next change of term or role. Only tests call it. */
     void setRandomizedElectionTimeout(int ticks) {
         state.timer.randomizedTimeoutTicks(ticks);
     }

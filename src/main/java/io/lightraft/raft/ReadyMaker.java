@@ -14,7 +14,7 @@ import io.lightraft.raft.log.UnstableLog;
 import io.lightraft.raft.role.ServerState;
 import java.util.List;
 
-/** Collects what the node has to do next into a {@link Ready}, each thing once. */
+/** Collects what the node has to do next into a {@link Ready}. Nothing is handed out twice. */
 final class ReadyMaker {
 
     private final ServerState state;
@@ -61,7 +61,7 @@ final class ReadyMaker {
         if (!isHardStateDue() && entries.isEmpty() && snapshot.isEmpty() && responses.isEmpty()) {
             return;
         }
-        // Behind the promises: the leader counts its own entries while their terms can still be read from memory.
+        // This goes after the promises, so the leader counts its own entries while their terms are still in memory.
         if (unstable.hasEntries() || !snapshot.isEmpty()) {
             responses.add(stored(snapshot));
         }
@@ -72,10 +72,12 @@ final class ReadyMaker {
     }
 
     /**
-     * Names the last entry of the whole log, also where this write brings none, together with the term at the time of
-     * asking. An answer of an older term is not believed: the entries may have been overwritten and written again
-     * meanwhile, with that other write still under way (the ABA problem). The write that every new term brings then
-     * speaks for the entries whose own answers were ignored.
+     * Builds the response that the storage worker sends back after this write. It names the last entry of the whole
+     * log, even if this write has no entries, and carries the current term.
+     *
+     * <p>The core ignores a response from an older term: the entries may have been overwritten and written again since,
+     * with that other write still in progress (the ABA problem). Every new term causes a write, and its response then
+     * covers the entries whose own responses were ignored.
      */
     private StorageAppendResponse stored(Snapshot snapshot) {
         boolean entries = unstable.hasEntries();

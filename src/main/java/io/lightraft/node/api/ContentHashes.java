@@ -11,8 +11,11 @@ import org.jspecify.annotations.Nullable;
 public record ContentHashes(long index, @Nullable Boolean equal, List<OfNode> nodes) {
 
     /**
+     * The content hash of one node.
+     *
      * @param hash null when the node did not answer in time
-     * @param equal whether a majority of the voters has the same hash; null when the node did not answer, or no majority agrees
+     * @param equal whether a majority of the voters has the same hash; null when the node did not answer, or no
+     *     majority agrees
      */
     public record OfNode(
             int nodeId, @Nullable String hash, @Nullable Boolean equal) {}

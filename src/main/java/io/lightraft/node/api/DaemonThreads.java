@@ -3,14 +3,16 @@ package io.lightraft.node.api;
 import java.util.concurrent.ThreadFactory;
 import org.slf4j.MDC;
 
-/** Makes threads of a node that don't keep its process alive. They are named {@code n0-NAME}, and so is the node in the log. */
+/** Creates a node's daemon threads. They are named like {@code n0-NAME}, and their log lines carry the node id. */
 public record DaemonThreads(int nodeId, String name) implements ThreadFactory {
 
     /**
-     * For each thread that runs SQL. SQLite recurses: over the wildcards of a pattern, generated columns that need one
-     * another, triggers, views of views. Of what it allows, the deepest takes 4 MB, and some can stand within others; the 1
-     * MB that Java gives to a thread would end the process. It is reserved, and used only as far as it is needed. No
-     * multiple of 2 MB, for which Linux might give each thread a huge page.
+     * The stack size of every thread that runs SQL. SQLite recurses over the wildcards of a pattern, generated columns
+     * that depend on each other, triggers, and views of views. The deepest recursion that it allows takes 4 MB, and
+     * some kinds can be nested. Java's default of 1 MB would crash the process.
+     *
+     * <p>The stack is only reserved, and used as far as needed. Its size is not a multiple of 2 MB, or Linux might give
+     * each thread a huge page.
      */
     public static final long STACK_BYTES = 16_000L << 10;
 
@@ -25,7 +27,7 @@ public record DaemonThreads(int nodeId, String name) implements ThreadFactory {
                 "n" + nodeId + "-" + name,
                 STACK_BYTES);
         thread.setDaemon(true);
-        // Not that of whatever asked for it first: a web server that stops would take the thread for a leak.
+        // Don't inherit the caller's class loader: a web server that stops would report the thread as a leak.
         thread.setContextClassLoader(DaemonThreads.class.getClassLoader());
         return thread;
     }

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /** The time by which a request has to be done, on this JVM's monotonic clock. */
 public record Deadline(long nanoTime) {
 
-    /** How much longer {@link #await} waits. */
+    /** How long {@link #await} keeps waiting after the deadline. */
     public static final long GRACE_MILLIS = 1_000;
 
     public static Deadline in(Duration timeout) {

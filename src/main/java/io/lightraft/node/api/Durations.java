@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
-/** How often something was done, and how long it took: all of it together, and the longest of late. Thread-safe. */
+/** Records how often an operation ran, its total time, and its longest recent time. Thread-safe. */
 public final class Durations {
 
     private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -43,7 +43,10 @@ public final class Durations {
         return nanos.sum();
     }
 
-    /** The longest of the last one to two minutes; or since somebody asked, if that is longer ago. */
+    /**
+     * Returns the longest time of the last one to two minutes. If calls are further apart, it covers the time since the
+     * last call.
+     */
     public synchronized long longestNanos() {
         long now = nanoTime.getAsLong();
         if (now - windowSince >= WINDOW_NANOS) {

@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import java.util.Locale;
 
 /**
- * Where something listens, as others reach it.
+ * The host and port at which others can reach a listener.
  *
  * @param host a name, an IPv4 address, or an IPv6 address without brackets
  */
@@ -15,9 +15,10 @@ public record HostPort(String host, int port) {
     private static final int MAX_NAME_LENGTH = 253;
 
     /**
-     * Reads {@code host:port}, an IPv6 address in brackets.
+     * Parses {@code host:port}. An IPv6 address must be in brackets.
      *
-     * @throws IllegalArgumentException with what is wrong, as the end of a sentence that names the text
+     * @throws IllegalArgumentException if the text is invalid; the message is meant to follow the text, such as "has no
+     *     port"
      */
     public static HostPort parse(String text) {
         int colon = text.lastIndexOf(':');
@@ -45,7 +46,7 @@ public record HostPort(String host, int port) {
         return new HostPort(bare, Integer.parseInt(port));
     }
 
-    /** Whether it has the form of an IP address (IPv6 without brackets) or a host name. Asks nobody. */
+    /** Whether the text has the form of a host name or an IP address (IPv6 without brackets). Does no DNS lookup. */
     public static boolean isHost(String host) {
         if (host.matches("[0-9.]+")) {
             return host.matches("((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])(\\.(?!$)|$)){4}");
@@ -58,29 +59,29 @@ public record HostPort(String host, int port) {
 
     private static boolean isIpv6(String host) {
         try {
-            // With a colon in it, it is never looked up.
+            // Text with a colon is never looked up in DNS.
             return host.matches("[0-9A-Fa-f:.]+(%\\w+)?") && InetAddress.getByName(host) != null;
         } catch (UnknownHostException e) {
             return false;
         }
     }
 
-    /** Stands for all addresses of the machine, so nobody can connect to it. */
+    /** Whether the host stands for all addresses of the machine. Nobody can connect to such an address. */
     public boolean isWildcard() {
         return host.equals("0.0.0.0") || host.equals("::");
     }
 
-    /** Whether only programs of the same machine can connect to it. */
+    /** Whether the host is a loopback address, which only programs on the same machine can connect to. */
     public boolean isLoopback() {
         return host.equalsIgnoreCase("localhost") || host.equals("::1") || host.matches("127(\\.\\d+){3}");
     }
 
-    /** Whether both name one socket, as far as the text tells. */
+    /** Whether both addresses name the same socket, judging by their text alone. */
     public boolean isSameAs(HostPort other) {
         return canonical(toString()).equals(canonical(other.toString()));
     }
 
-    /** An address of the form {@code host:port}, equal for all ways to write it. */
+    /** Normalizes {@code host:port} for comparing: lower case, and {@code 127.0.0.1} for {@code localhost}. */
     public static String canonical(String address) {
         return address.toLowerCase(Locale.ROOT).replaceFirst("^localhost:", "127.0.0.1:");
     }

@@ -4,13 +4,13 @@ import java.util.List;
 
 /**
  * An operator's request to change the members, all in one step. An added node becomes a learner; a member that is added
- * again gets new addresses. If the same request removes or demotes others, the added nodes replace them: this happens once
- * the new ones have caught up.
+ * again gets new addresses. If the same request removes or demotes others, the added nodes replace them once they have
+ * caught up.
  *
- * @param add where the nodes are
+ * @param add the nodes to add, with their addresses
  * @param promote node ids of learners that become voters
  * @param demote node ids of members that become learners and stay so
- * @param remove node ids of members
+ * @param remove node ids of members to remove
  */
 public record MemberRequest(
         List<NodeAddresses> add, List<Integer> promote, List<Integer> demote, List<Integer> remove) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A node's addresses as far as a request names them, each as {@code host:port}; null when it does not. */
+/** A node's addresses in a request, each as {@code host:port}. Those that the request leaves out are null. */
 public record NodeAddresses(
         int nodeId,
         @Nullable String clientAddress,

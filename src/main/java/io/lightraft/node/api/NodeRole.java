@@ -4,16 +4,16 @@ package io.lightraft.node.api;
 public enum NodeRole {
     LEADER,
     FOLLOWER,
-    /** It asks for votes. */
+    /** The node asks for votes. */
     CANDIDATE,
-    /** It asks whether it would get votes. */
+    /** The node asks whether it would get votes. */
     PRE_CANDIDATE,
     /** A member without a vote. */
     LEARNER,
-    /** No member any more. */
+    /** The node is no longer a member. */
     REMOVED,
-    /** It has no data yet, and belongs to no cluster. */
+    /** The node has no data yet, and belongs to no cluster. */
     BLANK,
-    /** It has failed, and waits to be started again. */
+    /** The node has failed, and must be restarted. */
     STOPPED
 }

@@ -7,11 +7,11 @@ import java.time.Duration;
 public interface PeerCalls {
 
     /**
-     * Blocks until the answer is there.
+     * Sends a request to another node, and blocks until the response arrives.
      *
      * @param nodeId the other node's index
      * @param json the request
-     * @throws IOException when there is no answer within the timeout; the other node may have done what was asked
+     * @throws IOException when there is no response within the timeout; the other node may have done what was asked
      */
     byte[] call(int nodeId, byte[] json, Duration timeout) throws IOException;
 }

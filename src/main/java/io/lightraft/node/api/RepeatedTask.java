@@ -5,9 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A task that runs again and again, also after a failure. An executor alone would silently stop it at the first exception.
- */
+/** Runs a task periodically, even after it has failed. An executor alone would silently stop at the first exception. */
 public final class RepeatedTask {
 
     private static final Logger log = LoggerFactory.getLogger(RepeatedTask.class);
@@ -15,10 +13,10 @@ public final class RepeatedTask {
     private RepeatedTask() {}
 
     /**
-     * Does it until the executor ends. What it throws is logged.
+     * Runs the task until the executor shuts down. Exceptions are logged.
      *
-     * @param firstMillis until the first time
-     * @param pauseMillis between the end of one time and the next
+     * @param firstMillis the delay before the first run
+     * @param pauseMillis the delay between the end of one run and the start of the next
      */
     public static void start(ScheduledExecutorService executor, Runnable task, long firstMillis, long pauseMillis) {
         executor.scheduleWithFixedDelay(

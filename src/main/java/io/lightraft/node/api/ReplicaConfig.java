@@ -11,10 +11,10 @@ import java.util.function.IntPredicate;
  * @param members the cluster as {@code lightraft.toml} describes it, this node included
  * @param tickMillis how long a tick of the core takes
  * @param heartbeatTicks ticks between a leader's heartbeats
- * @param electionTimeoutTicks a follower campaigns after so many ticks without a leader, at the earliest
- * @param logEntries already applied entries that stay in the log for lagging followers
- * @param mayUpgrade whether a {@linkplain io.lightraft.node.api.state.RulesVersions version of the rules} that all members
- *     know may come into force; must not wait
+ * @param electionTimeoutTicks the minimum number of ticks without a leader before a follower campaigns
+ * @param logEntries how many applied entries stay in the log for lagging followers
+ * @param mayUpgrade whether a {@linkplain io.lightraft.node.api.state.RulesVersions version of the rules} that all
+ *     members know may come into force; must not block
  */
 public record ReplicaConfig(
         int nodeId,
@@ -31,7 +31,7 @@ public record ReplicaConfig(
         members = List.copyOf(members);
     }
 
-    /** One that puts newer versions in force at once. */
+    /** Creates settings that put a newer version of the rules in force as soon as all members know it. */
     public ReplicaConfig(
             int nodeId,
             List<Member> members,
@@ -48,8 +48,8 @@ public record ReplicaConfig(
     }
 
     /**
-     * Makes one of times instead of ticks. There are {@value #TICKS_PER_HEARTBEAT} ticks between heartbeats, so that
-     * random election timeouts, which are whole ticks, seldom collide.
+     * Creates settings from milliseconds instead of ticks. There are {@value #TICKS_PER_HEARTBEAT} ticks between
+     * heartbeats, so that random election timeouts, which are whole ticks, seldom collide.
      */
     public static ReplicaConfig of(
             int nodeId, List<Member> members, int heartbeatIntervalMillis, int electionTimeoutMillis, long logEntries) {

@@ -1,6 +1,6 @@
 package io.lightraft.node.api;
 
-/** Why a replica did not do what it was asked. The first sentence says what happened, the second what to do. */
+/** A replica could not complete a request. The message first says what happened, then what to do. */
 public abstract sealed class ReplicaException extends RuntimeException {
 
     private ReplicaException(String message) {
@@ -27,7 +27,7 @@ public abstract sealed class ReplicaException extends RuntimeException {
             super(message);
         }
 
-        /** Advises a client whose write has an idempotency key. */
+        /** Creates the exception for a write with an idempotency key, which the client can safely send again. */
         public static OutcomeUnknown withKey() {
             return new OutcomeUnknown(
                     "outcome unknown: the write may or may not be done. Send it again with the same key:"
@@ -48,7 +48,11 @@ public abstract sealed class ReplicaException extends RuntimeException {
             super(message);
         }
 
-        /** @param reason as in {@link Replicator#quarantine} */
+        /**
+         * Creates the exception for a node in quarantine.
+         *
+         * @param reason as returned by {@link Replicator#quarantine}
+         */
         public static Stopped inQuarantine(String reason) {
             return new Stopped("this node is in quarantine: " + reason + " Nothing was done; use another node, until"
                     + " this one goes on.");

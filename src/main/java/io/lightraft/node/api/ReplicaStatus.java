@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the node stopped; null while it runs
  * @param impediment what keeps a running node from doing all of its work; null when nothing does
  * @param clocks which nodes' clocks differ from this one's by more than a second; null when none does
- * @param counts for those who watch it over time
+ * @param counts numbers for monitoring
  */
 public record ReplicaStatus(
         int nodeId,
@@ -31,21 +31,23 @@ public record ReplicaStatus(
         List<MemberStatus> members) {
 
     /**
-     * @param leaderChanges how often this node learned of a new leader, or of a new term of the same
-     * @param snapshotsInstalled how often another node's state took the place of its own
-     * @param waitingWriters on the leader: who has to wait until a transaction has written
+     * Numbers for monitoring.
+     *
+     * @param leaderChanges how often this node learned of a new leader, or of the same leader in a new term
+     * @param snapshotsInstalled how often this node's state was replaced by another node's
+     * @param waitingWriters on the leader, how many writers wait for a transaction's write lock
      */
     public record Counts(long leaderChanges, long snapshotsInstalled, int waitingWriters) {
 
         public static final Counts NONE = new Counts(0, 0, 0);
     }
 
-    /** This status of a replica that does not answer any more: the same, but not ready. */
+    /** Returns a copy that is marked as not ready, for a replica that no longer answers. */
     public ReplicaStatus outdated() {
         return notReady(role, leaderId, failure, impediment, clocks);
     }
 
-    /** This status of a replica that has stopped since. */
+    /** Returns a copy for a replica that has since stopped for this reason. */
     public ReplicaStatus failed(String reason) {
         return notReady(NodeRole.STOPPED, null, reason, null, null);
     }
@@ -75,9 +77,12 @@ public record ReplicaStatus(
     }
 
     /**
+     * One member, as this node sees it.
+     *
      * @param voter false for a learner
      * @param leader whether it is the leader, as far as this node knows
-     * @param matchIndex up to which its log is known to match the leader's; null unless this node is the leader
+     * @param matchIndex the index up to which its log is known to match the leader's; null unless this node is the
+     *     leader
      * @param lag how many entries it is behind the leader's log; null unless this node is the leader
      * @param reachable whether this node is connected to it
      */

@@ -39,10 +39,10 @@ public interface Replicator<R> {
     CompletableFuture<Long> readIndex(Duration timeout);
 
     /**
-     * On the leader: waits for the write lock, and then until all earlier entries are applied here.
+     * Waits for the write lock, and then until all earlier entries are applied here. Works on the leader only.
      *
-     * @return fails with {@link ReplicaException.NoLeader} on any other node, and with {@link ReplicaException.Busy} at
-     *     the deadline
+     * @return the lock; fails with {@link ReplicaException.NoLeader} on any other node, and with {@link
+     *     ReplicaException.Busy} at the deadline
      */
     default CompletableFuture<WriteLock<R>> lockWrites(Duration timeout) {
         return CompletableFuture.failedFuture(new ReplicaException.Rejected("there is no write lock here"));
@@ -50,7 +50,9 @@ public interface Replicator<R> {
 
     ReplicaStatus status();
 
-    /** Why this node is in quarantine, as its state is wrong or can't go on; null when it is not. */
+    /**
+     * Returns why this node is in quarantine (its state is wrong, or it can't apply an entry), or null if it is not.
+     */
     default @Nullable String quarantine() {
         return null;
     }

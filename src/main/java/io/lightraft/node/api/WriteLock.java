@@ -3,17 +3,17 @@ package io.lightraft.node.api;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Held by an interactive transaction on the leader: until it is released, the leader appends no other command. When it is
- * granted, all earlier entries are applied on the leader. It ends with the leader's term.
+ * The lock that an interactive transaction holds on the leader. Until it is released, the leader appends no other
+ * command. When it is granted, all earlier entries are applied on the leader. It ends with the leader's term.
  *
- * <p>The lock only avoids conflicts. Correctness does not depend on it, as each transaction checks when it commits that no
- * other write came between. Thread-safe.
+ * <p>The lock only avoids conflicts. Correctness does not depend on it, as each transaction checks when it commits that
+ * no other write came in between. Thread-safe.
  *
  * @param <R> the result of a command
  */
 public interface WriteLock<R> {
 
-    /** The term of the leader that granted it. */
+    /** The term of the leader that granted the lock. */
     long term();
 
     /**
@@ -30,9 +30,9 @@ public interface WriteLock<R> {
     /** Whether others wait for the lock. */
     boolean isContended();
 
-    /** Whether it was released, or lost with the leadership. */
+    /** Whether the lock was released, or lost with the leadership. */
     boolean isOver();
 
-    /** Does nothing when the lock has ended. */
+    /** Releases the lock. Does nothing if it has already ended. */
     void release();
 }

@@ -21,10 +21,10 @@ public final class ClockSkewDetector {
     private static final Logger log = LoggerFactory.getLogger(ClockSkewDetector.class);
     private static final long MAX_SKEW_MILLIS = 1000;
 
-    /** How far a peer's clock was ahead of this node's, by its last message and by the one before. */
+    /** How far a peer's clock was ahead of this node's, according to its last two messages. */
     private record Ahead(long lastMillis, long beforeMillis) {
 
-        /** The greater one, as a delayed message makes the peer's clock look late, never early. */
+        /** Returns the greater of the two, as a delayed message makes the peer's clock look late, never early. */
         long millis() {
             return Math.max(lastMillis, beforeMillis);
         }
@@ -42,7 +42,7 @@ public final class ClockSkewDetector {
         this.sender = sender;
     }
 
-    /** To be called every few seconds. */
+    /** Sends this node's time to the other members. Call it every few seconds. */
     public void sendClock(List<Long> others) {
         peers.keySet().retainAll(others);
         others.stream()
@@ -50,7 +50,11 @@ public final class ClockSkewDetector {
                 .forEach(peer -> sender.send(peer, new Frame.Clock(wallClockMillis.getAsLong())));
     }
 
-    /** @param clockMillis the peer's, when it sent this */
+    /**
+     * Records a peer's time.
+     *
+     * @param clockMillis the peer's clock when it sent the frame
+     */
     public void received(long peer, long clockMillis) {
         long ahead = clockMillis - wallClockMillis.getAsLong();
         Ahead before = peers.get(peer);
@@ -58,7 +62,7 @@ public final class ClockSkewDetector {
         logChange();
     }
 
-    /** Which peers' clocks differ from this node's, in words; null when none does. */
+    /** Describes which peers' clocks differ from this node's, or returns null if none does. */
     @Nullable
     public String differences() {
         String text = peers.entrySet().stream()
@@ -69,7 +73,7 @@ public final class ClockSkewDetector {
         return text.isEmpty() ? null : "the clocks differ: " + text;
     }
 
-    /** Logs only when a peer's clock begins or ceases to differ, not whenever it has drifted further. */
+    /** Logs only when a peer's clock starts or stops differing, not each time it drifts further. */
     private void logChange() {
         String skewed = peers.entrySet().stream()
                 .filter(peer -> Math.abs(peer.getValue().millis()) > MAX_SKEW_MILLIS)

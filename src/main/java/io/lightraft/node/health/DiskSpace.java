@@ -9,16 +9,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a node's disk is short of space. There are two stages: less is free than should be, as {@link DiskSpaceMonitor}
- * finds; and a worker could not write, and waits here until it can. Thread-safe; only the workers block.
+ * Tracks whether a node's disk is short of space. There are two stages. First {@link DiskSpaceMonitor} finds less free
+ * space than the minimum. Then a worker fails to write, and waits here until it can. Thread-safe; only the workers
+ * block.
  */
 public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoCloseable {
 
-    /** Told when something changes; must not block. */
+    /** Receives changes of the shortage. Must not block. */
     public interface Listener {
         /**
-         * @param shortage in words; null when it is over
-         * @param standsStill whether a worker waits for room
+         * Called when a shortage begins, changes or ends.
+         *
+         * @param shortage describes the shortage; null when it is over
+         * @param standsStill whether a worker waits for space
          */
         void shortage(@Nullable String shortage, boolean standsStill);
     }
@@ -26,13 +29,16 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
     private static final Logger log = LoggerFactory.getLogger(DiskSpace.class);
     private static final int MIN_RETRY_MILLIS = 300;
 
-    /** A try may write as much as there is room for. */
+    /** The longest pause between retries. They back off, because each one may write until the disk is full again. */
     private static final int MAX_RETRY_MILLIS = 3_000;
 
     private final Listener listener;
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** Guarded by this, as all that follows. Less is free than should be, in words. */
+    /**
+     * Describes that free space is below the minimum; null if it is not. This and the following fields are guarded by
+     * this.
+     */
     private @Nullable String low;
 
     private int waitingWorkers;
@@ -47,10 +53,14 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
         this.listener = listener;
     }
 
-    /** @param shortage that less is free than should be, in words; null when there is enough */
+    /**
+     * Records whether free space is below the minimum.
+     *
+     * @param shortage describes the shortage; null when there is enough space
+     */
     public synchronized void low(@Nullable String shortage) {
         low = shortage;
-        // Each try of a worker that waits fills the disk, and gives its room back.
+        // Don't log while a worker waits: each of its retries fills the disk, and then frees the space again.
         if (waitingWorkers == 0) {
             tellOperator();
         }
@@ -102,7 +112,7 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
         }
     }
 
-    /** Ends all waiting. */
+    /** Wakes up all waiting workers, and tells them not to retry. */
     @Override
     public void close() {
         closed.countDown();

@@ -33,10 +33,12 @@ public final class DiskSpaceMonitor implements AutoCloseable {
     private boolean warned;
 
     /**
-     * @param directories that exist, on one disk or several; the fullest disk counts
-     * @param minFreeBytes should be free; 0 for no check
-     * @param lost told when a directory is there no more
-     * @param lowOnDisk told in words when less is free, and null when there is enough again
+     * Creates a monitor, which runs after {@link #start}.
+     *
+     * @param directories existing directories, on one disk or several; the fullest disk counts
+     * @param minFreeBytes how much space should be free; 0 for no check
+     * @param lost called when a directory has disappeared
+     * @param lowOnDisk called with a description when less space is free, and with null when there is enough again
      */
     public DiskSpaceMonitor(
             int nodeId,
@@ -71,7 +73,7 @@ public final class DiskSpaceMonitor implements AutoCloseable {
                 fullest = usable < free ? directory : fullest;
                 free = Math.min(free, usable);
             } catch (NoSuchFileException e) {
-                // What is acknowledged now would be gone with the process.
+                // Writes acknowledged from now on would be lost when the process ends.
                 lost.accept(new IllegalStateException(
                         directory
                                 + " was deleted while this node ran. Start it again: it gets its data from the others, if there are any",

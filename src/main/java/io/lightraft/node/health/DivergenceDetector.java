@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  *   any other difference                        an alarm
  * </pre>
  *
- * Nodes with another release of SQLite or another processor may compute something else without being wrong. They don't
- * count for a majority against this node, so a difference to them is only an alarm.
+ * Nodes with another release of SQLite or another processor may compute different results without being wrong. They
+ * don't count for a majority against this node, so a difference from them is only an alarm.
  *
  * <p>There are two hashes. The running hash of what the writes did is cheap, and the leader asks for it every second. The
  * hash of all content is computed when an operator asks for it. Owned by the raft loop; has no clock.
@@ -42,12 +42,16 @@ public final class DivergenceDetector {
     /** How many comparisons of each kind may be under way: a node may take minutes to hash its content. */
     private static final int MAX_COMPARISONS = 32;
 
-    /** @param content whether the hash is of all content, and not of what the writes did */
+    /**
+     * What is compared: one kind of hash at one index.
+     *
+     * @param content true for the hash of all content, false for the running hash
+     */
     private record Subject(boolean content, long index) {}
 
     private record Report(String hash, String engine) {}
 
-    /** An operator who waits for the hashes of all content. */
+    /** An operator's request that waits for the content hashes. */
     private record PendingComparison(CompletableFuture<ContentHashes> future, long deadlineMillis) {}
 
     /** The hashes of one subject, by the raft id of the node that sent them. */
@@ -63,7 +67,10 @@ public final class DivergenceDetector {
             return reports.values().stream().map(Report::hash).distinct().count() <= 1;
         }
 
-        /** The hash that a majority of the voters has; null when there is none. Only these reports count. */
+        /**
+         * Returns the hash that a majority of the voters has, or null if there is none. Only {@code counted} reports
+         * count.
+         */
         @Nullable
         String majority(Predicate<Report> counted) {
             List<Long> voters = membership.get().voters();
@@ -85,13 +92,13 @@ public final class DivergenceDetector {
     private final Quarantine quarantine;
     private final Consumer<Frame.Hash> broadcast;
 
-    /** The latest ones, oldest first. */
+    /** The latest comparisons, oldest first. */
     private final Map<Subject, Comparison> comparisons = new LinkedHashMap<>();
 
-    /** Who waits for hashes, by the index of the content. */
+    /** The requests that wait for content hashes, by index. */
     private final Map<Long, PendingComparison> waiting = new HashMap<>();
 
-    /** The last subject for which there was an alarm; null after one of the same kind was equal on all nodes. */
+    /** The subject of the last alarm. Null again once a hash of the same kind is equal on all nodes. */
     private @Nullable Subject alarm;
 
     /** The index of the last round, on the leader. */
@@ -102,7 +109,11 @@ public final class DivergenceDetector {
 
     private Subject lastRunningHash = new Subject(false, 0);
 
-    /** @param broadcast to all other members */
+    /**
+     * Creates the detector of one node.
+     *
+     * @param broadcast sends a frame to all other members
+     */
     public DivergenceDetector(
             long self,
             Supplier<ConfState> membership,
@@ -116,7 +127,10 @@ public final class DivergenceDetector {
         this.broadcast = broadcast;
     }
 
-    /** On the leader, every second. Does nothing when all nodes were equal at this index already. */
+    /**
+     * Starts a comparison of the running hash, unless all nodes were already equal at this index. The leader calls it
+     * every second.
+     */
     public void openRound(long appliedIndex) {
         Comparison last = comparisons.get(new Subject(false, appliedIndex));
         if (appliedIndex != roundIndex || last == null || !last.isComplete() || !last.isEqual()) {
@@ -132,7 +146,7 @@ public final class DivergenceDetector {
         }
     }
 
-    /** Entries up to this one are applied here. */
+    /** Sends the hash that the leader has asked for, once its index is applied here. */
     public void applied(long index) {
         if (requestedIndex != 0 && requestedIndex <= index) {
             announceRunningHash(requestedIndex);
@@ -140,12 +154,15 @@ public final class DivergenceDetector {
         }
     }
 
-    /** This node has hashed its content. */
+    /** Sends this node's content hash to the others, and compares it with theirs. */
     public void content(long index, String hash) {
         announce(new Subject(true, index), hash);
     }
 
-    /** Completes when all members have sent the hash of their content, or at the deadline with those that have come. */
+    /**
+     * Completes the future when all members have sent their content hash, or at the deadline with the hashes received
+     * so far.
+     */
     public void awaitContent(long index, CompletableFuture<ContentHashes> future, long deadlineMillis) {
         waiting.put(index, new PendingComparison(future, deadlineMillis));
         completeIfAllAnswered(index);
@@ -167,13 +184,16 @@ public final class DivergenceDetector {
         waiting.clear();
     }
 
-    /** The state was replaced by a copy of the leader's. */
+    /** Drops all comparisons and lifts the quarantine, after the state was replaced by another node's. */
     public void stateReplaced() {
         comparisons.clear();
         quarantine.lift();
     }
 
-    /** @return false when this index is not applied here yet */
+    /**
+     * Sends the running hash at this index to all members. Returns false if there is none, such as before the index is
+     * applied.
+     */
     private boolean announceRunningHash(long index) {
         String hash = hashes.runningHash(index);
         if (hash != null) {
@@ -206,7 +226,11 @@ public final class DivergenceDetector {
         }
     }
 
-    /** @param last no more reports are expected, so a difference is an alarm even if a majority might still decide */
+    /**
+     * Compares the reports on a subject, and enters quarantine or raises an alarm if they differ.
+     *
+     * @param last whether no more reports are expected; a difference is then an alarm even without a majority
+     */
     private void judge(Subject subject, boolean last) {
         Comparison comparison = comparisons.get(subject);
         Report own = comparison == null ? null : comparison.reports.get(self);

@@ -19,13 +19,21 @@ final class FullDisk {
     private long lastTarget;
     private int ticksToTransfer;
 
-    /** @param transferTicks between two attempts; longer than the core waits for one to succeed */
+    /**
+     * Creates the handler of one node.
+     *
+     * @param transferTicks the ticks between two attempts; longer than the core waits for a transfer to succeed
+     */
     FullDisk(Raft raft, int transferTicks) {
         this.raft = raft;
         this.transferTicks = transferTicks;
     }
 
-    /** @param newShortage in words; null when there is enough space again */
+    /**
+     * Records a shortage, and tries to transfer the leadership right away.
+     *
+     * @param newShortage describes the shortage; null when there is enough space again
+     */
     void shortage(@Nullable String newShortage) {
         shortage = newShortage;
         ticksToTransfer = 0;

@@ -29,7 +29,10 @@ public final class Healing {
 
     public interface Effects extends FrameSender {
 
-        /** Sends a copy of this node's state, of this index at least, to a peer; not while one is on its way there. */
+        /**
+         * Sends a peer a copy of this node's state, as of {@code leastIndex} or later, unless one is already being
+         * sent.
+         */
         default void copyState(long to, long term, long leastIndex) {}
 
         /** Replaces this node's state by a copy that was received, and then calls {@link #replaced}. */
@@ -38,17 +41,22 @@ public final class Healing {
 
     private static final int REQUEST_MILLIS = 1_000;
 
-    /** After a copy was used. A node whose state becomes wrong again and again must not keep the leader busy. */
+    /**
+     * The pause after a copy was installed. A node whose state goes wrong again and again must not keep the leader
+     * busy.
+     */
     private static final int PAUSE_MILLIS = 30_000;
 
-    /** Another member's state is wanted, though this node's is right: it can't apply what comes next. */
+    /**
+     * A request for another member's state. This node's own state may be right, if it just can't apply the next entry.
+     */
     public record CopyRequest(long from, long leastIndex) {}
 
     private final Raft raft;
     private final Supplier<@Nullable String> quarantine;
     private final Supplier<@Nullable CopyRequest> wanted;
 
-    /** Followers that were asked for a copy. What they send says nothing of who leads. */
+    /** The followers that were asked for a copy. A snapshot from one of them does not mean that it leads. */
     private final Set<Long> askedFollowers = new HashSet<>();
 
     private final Effects effects;
@@ -62,8 +70,11 @@ public final class Healing {
     private @Nullable SnapshotMetadata arrived;
 
     /**
+     * Creates an instance that is idle until a copy is needed.
+     *
      * @param quarantine why this node is in quarantine; null when it is not
-     * @param wanted null when no other state is wanted but for a quarantine; applying is paused otherwise
+     * @param wanted the copy that is needed for a reason other than quarantine, or null. Applying is already paused
+     *     while there is one
      */
     public Healing(
             Raft raft,
@@ -79,13 +90,16 @@ public final class Healing {
         pauseTicks = Math.max(1, PAUSE_MILLIS / tickMillis);
     }
 
-    /** In every tick. Applying stops first, as the state would get ahead of the copy otherwise. */
+    /**
+     * Asks for a copy when one is needed. Applying is paused first, or the state would get ahead of the copy. Call it
+     * every tick.
+     */
     public void tick() {
         boolean quarantined = quarantine.get() != null;
         ticksToRequest = Math.max(0, ticksToRequest - 1);
         if (quarantined != applyingPaused && !replacing) {
             applyingPaused = quarantined;
-            ticksToRequest = Math.max(ticksToRequest, requestTicks); // what is being applied is done by then
+            ticksToRequest = Math.max(ticksToRequest, requestTicks); // the running batch is applied by then
             raft.pauseApplying(quarantined);
         }
         CopyRequest copy = quarantined ? new CopyRequest(raft.leaderId(), raft.appliedIndex()) : wanted.get();
@@ -99,12 +113,17 @@ public final class Healing {
         effects.send(copy.from(), new Frame.StateWanted(copy.leastIndex()));
     }
 
-    /** Whether the core must not be told, as it would take the sender for its leader. */
+    /**
+     * Whether the copy comes from a follower. The core must not get such a message, as it would take the sender for its
+     * leader.
+     */
     public boolean isOfFollower(Message.InstallSnapshot copy) {
         return copy.from() != raft.leaderId() && askedFollowers.contains(copy.from());
     }
 
-    /** Whether a copy is on its way into the place of this node's state, where nothing newer may be before it. */
+    /**
+     * Whether the state is being replaced by a copy right now. No newer snapshot may be installed until that is done.
+     */
     public boolean isReplacing() {
         return replacing;
     }
@@ -114,9 +133,9 @@ public final class Healing {
     }
 
     /**
-     * A peer asks for a copy of this node's state, of this index at least.
+     * Handles a peer's request for a copy of this node's state, as of {@code leastIndex} or later.
      *
-     * @param fromAnybody whether the peer knows that followers may send one, too
+     * @param fromAnybody whether the peer's release accepts a copy from a follower, too
      */
     public void requested(long peer, long leastIndex, boolean fromAnybody) {
         boolean mayBeAsked = raft.role() == Role.LEADER || fromAnybody;
@@ -125,14 +144,18 @@ public final class Healing {
         }
     }
 
-    /** A snapshot was received. The core is told as well, and installs it if the log is shorter than that. */
+    /**
+     * Remembers a received snapshot, if a copy is needed. The core gets it too, and installs it if the log is shorter.
+     */
     public void arrived(Message.InstallSnapshot message) {
         if (isNeeded()) {
             arrived = message.snapshot().metadata();
         }
     }
 
-    /** In every turn of the loop. */
+    /**
+     * Replaces the state by the received copy, once the log has caught up with it. Call it in every turn of the loop.
+     */
     public void replaceStateIfReady() {
         SnapshotMetadata copy = arrived;
         if (copy == null || replacing) {
@@ -149,7 +172,7 @@ public final class Healing {
         }
     }
 
-    /** The end of {@link Effects#replaceState}. The caller has lifted the quarantine. */
+    /** Resumes applying when {@link Effects#replaceState} has finished. The caller has lifted the quarantine. */
     public void replaced() {
         replacing = false;
         ticksToRequest = applyingPaused ? pauseTicks : 0;

@@ -9,19 +9,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether this node may lead. It may not while its disk hangs or its state is wrong. With a full disk it may, but
- * takes no writes; nor does it where it can't apply an entry. Owned by the raft loop.
+ * Decides whether this node may lead. It may not while its disk hangs or its state is wrong. With a full disk, or an
+ * entry that it can't apply, it may lead but takes no writes. Owned by the raft loop.
  *
  * <p>A disk hangs when writes were handed to the storage worker, and it has not answered for an election timeout. For a
- * leader that counts only while the others commit without it: where all disks are slow, the next leader's would be as well.
- * Time is counted in ticks, so that a pause of the whole process does not look like a hanging disk.
+ * leader that counts only while the others commit without it: if all disks are slow, the next leader's would be as
+ * well. Time is counted in ticks, so that a pause of the whole process does not look like a hanging disk.
  */
 public final class NodeHealth {
 
-    /** Between two attempts of a leader with a full disk to transfer its leadership. */
+    /** The election timeouts between two attempts of a leader with a full disk to transfer its leadership. */
     private static final int TRANSFER_ELECTION_TIMEOUTS = 2;
 
-    /** How long clients may wait for a node that stands still, as another one may answer at once. */
+    /** How long clients wait on a node that can't apply entries. Another node may be able to answer at once. */
     private static final int STANDSTILL_TIMEOUT_MILLIS = 3_000;
 
     private final Raft raft;
@@ -29,7 +29,10 @@ public final class NodeHealth {
     private final Supplier<@Nullable String> quarantine;
     private final FullDisk fullDisk;
 
-    /** Those that the storage worker owes to this node. Those to peers go out directly, and are not seen here. */
+    /**
+     * How many responses the storage worker still owes this node. Responses to peers go out directly, and are not
+     * counted.
+     */
     private long missingAnswers;
 
     private int silentTicks;
@@ -39,12 +42,16 @@ public final class NodeHealth {
     private @Nullable String diskShortage;
     private boolean waitsForDisk;
 
-    /** An entry can't be applied here, in words. */
+    /** Describes the entry that can't be applied here; null if there is none. */
     private @Nullable String standstill;
 
     private int standstillTicks;
 
-    /** @param quarantine why this node is in quarantine; null when it is not */
+    /**
+     * Creates the health check of one node.
+     *
+     * @param quarantine why this node is in quarantine; null when it is not
+     */
     public NodeHealth(Raft raft, ReplicaConfig config, Supplier<@Nullable String> quarantine) {
         this.raft = raft;
         this.config = config;
@@ -52,7 +59,7 @@ public final class NodeHealth {
         fullDisk = new FullDisk(raft, TRANSFER_ELECTION_TIMEOUTS * config.electionTimeoutTicks());
     }
 
-    /** A write was handed to the storage worker. */
+    /** Records that a write was handed to the storage worker. */
     public void handedOut(Message.StorageAppend append) {
         silentTicks = missingAnswers == 0 ? 0 : silentTicks;
         missingAnswers += append.responses().stream()
@@ -60,15 +67,17 @@ public final class NodeHealth {
                 .count();
     }
 
-    /** The storage worker has answered. */
+    /** Records a response from the storage worker. */
     public void answered() {
         missingAnswers--;
         silentTicks = 0;
     }
 
     /**
-     * @param shortage of disk space, in words; null when there is enough again
-     * @param newStandsStill whether this node can't go on until there is
+     * Records a shortage of disk space.
+     *
+     * @param shortage describes the shortage; null when there is enough space again
+     * @param newStandsStill whether this node can't go on until there is space
      */
     public void shortage(@Nullable String shortage, boolean newStandsStill) {
         diskShortage = shortage;
@@ -76,7 +85,11 @@ public final class NodeHealth {
         fullDisk.shortage(whatIsMissing());
     }
 
-    /** @param why this node can't apply what comes next, in words; null when it can */
+    /**
+     * Records whether this node is stuck at an entry.
+     *
+     * @param why why it can't apply the next entry; null when it can
+     */
     public void standsStill(@Nullable String why) {
         boolean begins = standstill == null && why != null;
         boolean ends = standstill != null && why == null;
@@ -94,29 +107,30 @@ public final class NodeHealth {
         return waitsForDisk || standstill != null;
     }
 
-    /** Whether clients are served better elsewhere. */
+    /** Whether clients should use another node. */
     public boolean mustNotServe() {
         return mustNotLead || standsStill();
     }
 
     /**
-     * Why this node would not see what becomes of a write, in words; null when it would. A leader refuses it instead.
+     * Returns why this node applies no entries, and so would not see the outcome of a write. Null if it does apply
+     * them, and always on a leader, which refuses the write instead.
      */
     public @Nullable String standstill() {
         return standsStill() && raft.role() != Role.LEADER ? whatIsMissing() : null;
     }
 
-    /** Whether that has lasted for a while: who waits is told so. */
+    /** Whether the {@link #standstill} has lasted so long that waiting requests should be refused. */
     public boolean standsStillForLong() {
         return standstillTicks * config.tickMillis() > STANDSTILL_TIMEOUT_MILLIS;
     }
 
-    /** Or that it stands still for another reason: as a leader it takes no writes. */
+    /** Whether the disk is full, or this node is stuck at an entry. In both cases it takes no writes as a leader. */
     public boolean isDiskFull() {
         return whatIsMissing() != null;
     }
 
-    /** As of the last tick. */
+    /** Whether this node must not lead, as of the last tick. */
     public boolean mustNotLead() {
         return mustNotLead;
     }
@@ -125,7 +139,10 @@ public final class NodeHealth {
         return fullDisk.ignores(message);
     }
 
-    /** A leader whose disk hangs has to step down by itself: it still sends heartbeats, so the others don't notice. */
+    /**
+     * Makes a leader step down if its disk hangs or it is in quarantine. It still sends heartbeats, so the others would
+     * not notice.
+     */
     public void tick() {
         silentTicks++;
         standstillTicks = standstill() == null ? 0 : standstillTicks + 1;
@@ -139,13 +156,16 @@ public final class NodeHealth {
         fullDisk.tick();
     }
 
-    /** Whether the others have committed what this leader does not have on its disk; also when it does not lead. */
+    /**
+     * Whether the others have committed entries that this leader does not have on disk yet. True if this node does not
+     * lead.
+     */
     private boolean isDispensable() {
         PeerStatus self = raft.peers().get(raft.id());
         return self == null || self.matchIndex() < raft.commitIndex();
     }
 
-    /** What keeps this node from doing all of its work, in words; null when nothing does. */
+    /** Describes what keeps this node from doing all of its work, or returns null if nothing does. */
     @Nullable
     public String impediment() {
         String quarantined = quarantine.get();

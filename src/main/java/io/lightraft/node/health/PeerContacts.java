@@ -26,13 +26,13 @@ public final class PeerContacts {
         connected.remove(peer);
     }
 
-    /** The peer's process has ended. */
+    /** Records that a peer's process has ended. */
     public void died(long peer) {
         connected.remove(peer);
         dead.add(peer);
     }
 
-    /** Every frame but these two comes from a node that has data. */
+    /** Records whether a peer has data. It has, unless the frame is a Join or a Presence that says it is blank. */
     public void heard(long peer, Frame frame) {
         boolean isBlank = frame instanceof Frame.Join
                 || frame instanceof Frame.Presence presence && presence.standing() == Frame.Standing.BLANK;
@@ -43,7 +43,7 @@ public final class PeerContacts {
         }
     }
 
-    /** Whether the peer is there and has lost its data, or had none yet. */
+    /** Whether the peer is connected and has no data, because it is new or has lost it. */
     public boolean isBlank(long peer) {
         return isConnected(peer) && blank.contains(peer);
     }
@@ -56,12 +56,16 @@ public final class PeerContacts {
         return connected.contains(peer);
     }
 
-    /** @param version the newest of the rules that the peer's release knows; 0 if that release does not tell */
+    /**
+     * Records what a peer said when it opened a stream.
+     *
+     * @param version the newest version of the rules that its release knows; 0 if that release does not report one
+     */
     public void opened(long peer, int version) {
         newestRules.put(peer, version);
     }
 
-    /** The newest version of the rules that a peer knows; 0 when it has not told. */
+    /** Returns the newest version of the rules that a peer knows, or 0 if it has not reported one. */
     public int newestRules(long peer) {
         return newestRules.getOrDefault(peer, 0);
     }
@@ -70,7 +74,7 @@ public final class PeerContacts {
         leaderHeardMillis = nowMillis;
     }
 
-    /** Null when it never heard from one. */
+    /** Returns how long ago this node last heard from a leader, or null if it never has. */
     @Nullable
     public Duration leaderContactAge(long nowMillis) {
         return leaderHeardMillis == null ? null : Duration.ofMillis(nowMillis - leaderHeardMillis);

@@ -6,24 +6,32 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Warns when members compute sin(), exp() and their like with other last digits, as a processor of another kind does. Owned by
- * the raft loop.
+ * Warns when members get different last digits from sin(), exp() and similar functions, as another kind of processor
+ * does. Owned by the raft loop.
  */
 public final class PeerMathematics {
 
     private final String own;
     private final Quarantine alarms;
 
-    /** What differs, by raft id. */
+    /** The fingerprints that differ from this node's, by raft id. */
     private final Map<Long, String> others = new TreeMap<>();
 
-    /** @param own fingerprint of this machine's; empty when it is not known, and nothing is compared */
+    /**
+     * Creates the check of one node.
+     *
+     * @param own this machine's fingerprint; empty when it is not known, and then nothing is compared
+     */
     public PeerMathematics(String own, Quarantine alarms) {
         this.own = own;
         this.alarms = alarms;
     }
 
-    /** @param fingerprint empty from a release that doesn't tell */
+    /**
+     * Compares a peer's fingerprint with this node's.
+     *
+     * @param fingerprint empty if the peer's release does not report one
+     */
     public void told(long peer, String fingerprint) {
         if (own.isEmpty() || fingerprint.isEmpty() || fingerprint.equals(own)) {
             others.remove(peer);

@@ -20,8 +20,10 @@ public final class Quarantine {
     private volatile @Nullable String mathematics;
 
     /**
+     * Restores the quarantine from before a restart, if there was one.
+     *
      * @param saved the reason, if the node was in quarantine when it stopped; else null
-     * @param saver saves the reason, so that it outlives a restart, or null for none; may write a file
+     * @param saver saves the reason so that it survives a restart, or clears it when given null; may write a file
      */
     public Quarantine(@Nullable String saved, Consumer<@Nullable String> saver) {
         this.reason = saved;
@@ -43,7 +45,7 @@ public final class Quarantine {
         return found == null ? expected : expected == null ? found : found + " " + expected;
     }
 
-    /** @param difference in how the nodes compute, which may make them differ; null when there is none */
+    /** Sets the warning that nodes compute math functions differently, which may make them diverge. Null clears it. */
     void mathematics(@Nullable String difference) {
         if (difference != null && !difference.equals(mathematics)) {
             log.warn("{}", difference);
@@ -51,7 +53,7 @@ public final class Quarantine {
         mathematics = difference;
     }
 
-    /** The state was replaced by a copy of the leader's. */
+    /** Ends the quarantine, after the state was replaced by another node's. */
     void lift() {
         if (reason != null) {
             reason = null;
@@ -79,7 +81,7 @@ public final class Quarantine {
         }
     }
 
-    /** Saves why, on a thread of its own: the raft loop must not wait for a disk. */
+    /** Saves the reason on a separate thread, because the raft loop must not wait for a disk. */
     private void save(@Nullable String why) {
         Thread thread = new Thread(() -> saver.accept(why), "quarantine");
         thread.setDaemon(true);

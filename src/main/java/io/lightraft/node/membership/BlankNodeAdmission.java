@@ -24,8 +24,8 @@ public final class BlankNodeAdmission {
     /**
      * A node that asked to be admitted.
      *
-     * @param term of this leader
-     * @param index of the entry that makes the node a learner; 0 until it is appended
+     * @param term the leader's term at the time
+     * @param index the index of the entry that makes the node a learner; 0 until it is appended
      * @param applied whether that entry is applied
      */
     private record Applicant(UUID incarnation, long term, long index, boolean applied) {}
@@ -35,7 +35,11 @@ public final class BlankNodeAdmission {
     private final BooleanSupplier ownTermCommitted;
     private final Map<Long, Applicant> asked = new TreeMap<>();
 
-    /** @param ownTermCommitted whether this leader has committed an entry of its own term */
+    /**
+     * Creates the leader's side of admissions.
+     *
+     * @param ownTermCommitted whether this leader has committed an entry of its own term
+     */
     public BlankNodeAdmission(Raft raft, FrameSender sender, BooleanSupplier ownTermCommitted) {
         this.raft = raft;
         this.sender = sender;
@@ -59,7 +63,9 @@ public final class BlankNodeAdmission {
         admitIfPossible();
     }
 
-    /** Whether a node waits for its admission, so that its messages of Raft are from before. */
+    /**
+     * Whether to drop a node's Raft messages. While it waits to be admitted, they date from before it lost its data.
+     */
     public boolean ignores(long from) {
         Applicant question = asked.get(from);
         return question != null && !question.applied() && question.term() == raft.term();
@@ -88,7 +94,7 @@ public final class BlankNodeAdmission {
             sender.send(id, new Frame.Admission(question.incarnation(), false, raft.term(), 0));
             return;
         }
-        // Before the change is appended: what the node has acknowledged must not count for it.
+        // Do this before the change is appended: the node's old acknowledgements must not count toward committing it.
         raft.forgetProgress(id);
         ProposeResult result = raft.proposeConfChange(ConfChange.of(Kind.ADD_LEARNER, id));
         if (result.outcome() == Outcome.APPENDED) {

@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How a node without data becomes part of a cluster: it begins a new one together with others that have no data, or it
- * asks the leader of the existing one to admit it. Until then its core gets no message of Raft: the disk may have been
+ * asks the leader of the existing one to admit it. Until then its core gets no Raft messages: the disk may have been
  * emptied, and with it the node forgot votes and acknowledgements on which others still rely. The leader's side is {@link
  * BlankNodeAdmission}. Owned by the raft loop.
  *
  * <p><b>Beginning.</b> All nodes write the same first snapshot, of index {@value #FIRST_INDEX}, which has the nodes of
- * {@code lightraft.toml} as voters. They do so when all of them are there and none has more than that, never by waiting:
- * an emptied disk looks like a new one, and the node that is missing may have the only data that are left. A node of the
- * release before begins with a majority; it gets no further with nodes of this one, which don't vote before they have
- * begun, too.
+ * {@code lightraft.toml} as voters. They do so when all of them are reachable and none has more data than that, never
+ * after a timeout: an emptied disk looks like a new one, and a missing node may have the only data that is left. A node
+ * of the previous release begins as soon as a majority is reachable. But it gets no further with nodes of this release,
+ * as these don't vote until they have begun, too.
  *
  * <p><b>Admission.</b> Node N has lost its disk; the leader L leads term T:
  *
@@ -49,11 +49,11 @@ import org.jspecify.annotations.Nullable;
  *       candidate also needs the vote of a node that has stored d in term T. If that node had voted for it before, its
  *       term would have been above T, and it would have refused d. If it is asked later, it refuses the candidate, whose
  *       log is behind.
- *   <li><b>A vote in term T.</b> N counts as having voted for L ({@link Raft#follow}). It takes nothing from older terms.
- *   <li><b>An acknowledgement.</b> The entry stands before d in L's log, so every log with d has it. N does not vote before
- *       its own log has d, and then refuses candidates that lack the entry, as it would have done before. The limit is
- *       saved first ({@link Effects#saveLeastIndexToVote}), because N may get a snapshot that is older than d, and in which
- *       it is still a voter.
+ *   <li><b>A vote in term T.</b> N counts as having voted for L ({@link Raft#follow}). It ignores older terms.
+ *   <li><b>An acknowledgement.</b> The entry comes before d in L's log, so every log with d has it. N does not vote
+ *       before its own log has d, and then refuses candidates that lack the entry, as it would have done before. The
+ *       limit is saved first ({@link Effects#saveLeastIndexToVote}), because N may get a snapshot that is older than d,
+ *       and in which it is still a voter.
  * </ul>
  *
  * <p>This relies on two things: no message that N sent before its disk was emptied reaches L after the Join (the transport
@@ -64,21 +64,27 @@ public final class ClusterBootstrap {
 
     public interface Effects extends FrameSender {
 
-        /** Saves, before anything that is stored later, that this node may not vote before its log has this index. */
+        /**
+         * Saves that this node may not vote until its log has this index. It reaches the disk before any later write.
+         */
         default void saveLeastIndexToVote(long index) {}
 
-        /** @param situation what this node waits for before it is part of a cluster; null once it is */
+        /**
+         * Reports that this node's situation has changed.
+         *
+         * @param situation what this node waits for before it is part of a cluster; null once it is
+         */
         default void situation(@Nullable String situation) {}
     }
 
-    /** Where every log begins. Elections follow in higher terms. */
+    /** The index of a new cluster's first snapshot, which has {@link #FIRST_TERM}. Elections follow in higher terms. */
     public static final long FIRST_INDEX = 1;
 
     public static final long FIRST_TERM = 1;
 
     private static final int ASK_TICKS = 5;
 
-    /** How long the others may just be starting, so that nobody needs advice. */
+    /** How long a node waits before it gives the operator advice. Until then the others may just be starting. */
     private static final int ADVICE_ELECTION_TIMEOUTS = 10;
 
     private enum Phase {
@@ -98,25 +104,29 @@ public final class ClusterBootstrap {
     /** Whether an earlier run of this process was admitted. Then a cluster exists, whatever the other nodes say. */
     private final boolean admittedBefore;
 
-    /** What the other nodes of the file have, by raft id; only those that are there. */
+    /**
+     * Whether the other nodes of {@code lightraft.toml} have data, by raft id. Holds only the nodes that are reachable.
+     */
     private final Map<Long, Standing> others = new TreeMap<>();
 
     private Phase phase;
     private boolean admitted;
     private boolean notMember;
-    /** Its raft id; 0 when there is none. */
+    /** The raft id of a node that knows this one but is not in {@code lightraft.toml}; 0 when there is none. */
     private long unknownNode;
 
     private long leastIndexToVote;
     private int ticks;
-    /** How long it has known of an existing cluster that has not taken it in. */
+    /** How long this node has known of an existing cluster without being admitted. */
     private int ticksBesideCluster;
 
     private @Nullable String lastSituation;
 
     /**
-     * @param hardState as of the start
-     * @param leastIndexToVote what was saved last, or 0
+     * Starts as blank if the log is empty, and as joined otherwise.
+     *
+     * @param hardState the hard state at startup
+     * @param leastIndexToVote the value that was saved last, or 0
      */
     public ClusterBootstrap(
             Raft raft,
@@ -152,11 +162,12 @@ public final class ClusterBootstrap {
         if (asksForVote && !mayVote()) {
             return true;
         }
-        // From before the admission: the leader still assumed that this node has the entries it had acknowledged.
+        // Such a heartbeat predates the admission: the leader still assumed that this node had its acknowledged
+        // entries.
         return admitted && message instanceof Message.Heartbeat heartbeat && heartbeat.commit() > raft.lastIndex();
     }
 
-    /** The entry by which a leader admitted this node when it had no data; 0 when none did. */
+    /** Returns the index of the entry that admitted this node when it had no data, or 0 if there is none. */
     public long leastIndexToVote() {
         return leastIndexToVote;
     }
@@ -189,7 +200,7 @@ public final class ClusterBootstrap {
         }
     }
 
-    /** A peer takes nothing from this node, which is no member of its cluster. */
+    /** Records that a peer has refused this node, because it is not a member of the peer's cluster. */
     public void refusedBy(long peer) {
         if (phase == Phase.BLANK) {
             others.put(peer, Standing.FORMED);
@@ -197,19 +208,19 @@ public final class ClusterBootstrap {
         }
     }
 
-    /** A node that lightraft.toml doesn't name takes this one for a member, so its cluster exists. */
+    /** Records that a node which is not in {@code lightraft.toml} treats this one as a member. So a cluster exists. */
     public void unknownNode(long node) {
         unknownNode = unknownNode == 0 ? node : unknownNode;
     }
 
-    /** A snapshot was installed. */
+    /** Called when a snapshot is installed. The first snapshot of a new cluster ends the bootstrap. */
     public void stored(SnapshotMetadata metadata) {
         if (isBeginning(metadata)) {
             phase = Phase.JOINED;
         }
     }
 
-    /** The peer's process may have ended; the next one may have other data. */
+    /** Forgets whether a peer has data. Its process may have ended, and the next one may have other data. */
     public void lost(long peer) {
         others.remove(peer);
     }
@@ -228,7 +239,7 @@ public final class ClusterBootstrap {
         tellSituation();
     }
 
-    /** Why the leader may never come, in words; empty while it may just not have answered yet. */
+    /** Explains why there may never be a leader. Empty while the leader may just not have answered yet. */
     private String whyNoLeaderComes() {
         List<Integer> blank = config.members().stream()
                 .filter(member -> member.raftId() == config.raftId() || others.get(member.raftId()) == Standing.BLANK)
@@ -252,7 +263,7 @@ public final class ClusterBootstrap {
     }
 
     private void beginIfPossible() {
-        // A cluster that has grown from one node may know this one, whose file names no other.
+        // A node that is alone in its file waits a moment: it may belong to a cluster that has grown since.
         boolean alone = config.members().size() == 1;
         boolean all = missing().isEmpty() && (!alone || ticks > config.electionTimeoutTicks() / 2);
         if (all && !clusterExists()) {
@@ -266,7 +277,7 @@ public final class ClusterBootstrap {
         }
     }
 
-    /** The nodes of the file that are not there, by their index. */
+    /** Returns the node ids of the nodes in {@code lightraft.toml} that have not been heard from. */
     private List<Integer> missing() {
         return config.members().stream()
                 .filter(member -> member.raftId() != config.raftId() && !others.containsKey(member.raftId()))
@@ -293,7 +304,7 @@ public final class ClusterBootstrap {
                 .forEach(id -> effects.send(id, frame));
     }
 
-    /** What this node waits for before it can take part, in words; null when it is part of a cluster. */
+    /** Describes what this node waits for before it can take part, or returns null if it is part of a cluster. */
     @Nullable
     public String situation() {
         String node = "node " + config.nodeId();

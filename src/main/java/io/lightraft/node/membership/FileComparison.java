@@ -6,9 +6,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Tells once how {@code lightraft.toml} and the cluster's record of its members differ, if they still do after a while: a node
- * that was away doesn't know the record yet, and one within an application takes in the others by itself. For one that is
- * alone nobody looks by the record. Owned by the raft loop.
+ * Logs once how {@code lightraft.toml} differs from the cluster's own list of members. It waits a while first: a node
+ * that was away doesn't have the current list yet, and an embedded node adds the others by itself. A node that is alone
+ * logs nothing, as no other node uses its addresses. Owned by the raft loop.
  */
 public final class FileComparison {
 
@@ -20,7 +20,12 @@ public final class FileComparison {
     private int ticks;
     private boolean logged;
 
-    /** @param timeoutTicks after which it is told, also if this node is not ready: it may listen where nobody looks for it */
+    /**
+     * Creates a comparison that has logged nothing yet.
+     *
+     * @param timeoutTicks the ticks before the differences are logged, even if this node is not ready: it may be
+     *     listening at an address that no other node tries
+     */
     public FileComparison(Members members, long raftId, int timeoutTicks) {
         this.members = members;
         this.raftId = raftId;
@@ -32,7 +37,7 @@ public final class FileComparison {
             logged = true;
             String differences = members.differences();
             if (!differences.isEmpty()) {
-                // After a change of the members this is as it should be, unless it is about this node.
+                // Differences are normal after a membership change, unless they concern this node.
                 log.atLevel(members.differsInFile(raftId) ? Level.WARN : Level.INFO)
                         .log(
                                 "{} has other nodes than the cluster, whose own record counts: {}. Correct it, or tell the"

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Members as bytes. They are the context of the log entry that adds them or changes their addresses:
+ * Encodes members as the context of the log entry that adds them or changes their addresses:
  *
  * <pre>
  *   format version      1 byte
@@ -52,7 +52,11 @@ public final class MemberCodec {
         return bytes.toByteArray();
     }
 
-    /** @throws IllegalArgumentException when they are damaged, or of a format that this release does not know */
+    /**
+     * Decodes a list of members.
+     *
+     * @throws IllegalArgumentException when the bytes are damaged, or of a format that this release does not know
+     */
     public static List<Member> decode(byte[] bytes) {
         if (bytes.length == 0) {
             return List.of();

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A request in which new members take the place of others:
+ * Carries out a request in which new members replace others:
  *
  * <pre>
  *   1. add the new nodes as learners     the others go on as before
@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  *   3. in one joint change, make them voters and remove or demote the old ones
  * </pre>
  *
- * Steps 1 and 2 harm nothing, so the request may end there, and the same request goes on later from what it finds. Each
- * method looks at the members as they are now. Owned by the raft loop.
+ * Steps 1 and 2 are harmless, so the request may end there. If it is repeated later, it continues where it stopped, as
+ * each method works from the current members. Owned by the raft loop.
  */
 final class MemberReplacement {
 
@@ -36,17 +36,17 @@ final class MemberReplacement {
     }
 
     /**
-     * Step 1: the learners that are still to be added.
+     * Step 1: returns the change that adds the missing learners.
      *
-     * @throws io.lightraft.node.api.ReplicaException.Rejected when anything in the request makes no sense, so that
-     *     nothing is added for a request that can't be completed
+     * @throws io.lightraft.node.api.ReplicaException.Rejected when any part of the request is invalid, so that nothing
+     *     is added for a request that can't be completed
      */
     MembershipRules.Step additions() {
         rules.changes(exchangeWith(List.of()));
         return rules.check(new MemberRequest(missing(), List.of(), List.of(), List.of()));
     }
 
-    /** Step 2: which of the new nodes have to catch up, in words; empty when all have. */
+    /** Step 2: describes which new nodes still have to catch up. Empty when all have. */
     String behind(LongFunction<Lag> lag) {
         return newVoters().stream()
                 .filter(node -> lag.apply(RaftIds.of(node)) != Lag.SMALL)
@@ -57,7 +57,7 @@ final class MemberReplacement {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Step 3. */
+    /** Step 3: returns the change that promotes the new nodes, and removes or demotes the old ones. */
     MembershipRules.Step exchange() {
         return rules.check(exchangeWith(newVoters()));
     }

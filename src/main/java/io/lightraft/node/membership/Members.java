@@ -27,12 +27,17 @@ public final class Members {
 
     private final Map<Long, Member> current = new TreeMap<>();
 
-    /** Those that are looked for where the file says, though the state says otherwise: all may have moved at once. */
+    /**
+     * The members that are tried at their address in {@code lightraft.toml} instead of the replicated one. All nodes
+     * may have moved at once.
+     */
     private final Set<Long> moved = new HashSet<>();
 
     /**
-     * @param inFile the members by this node's {@code lightraft.toml}
-     * @param replicated the members by the state; empty when it has none yet, and then the file's are used
+     * Creates the list of members at startup.
+     *
+     * @param inFile the members according to this node's {@code lightraft.toml}
+     * @param replicated the members according to the state; empty when it has none yet, and then the file's are used
      */
     public Members(List<Member> inFile, List<Member> replicated) {
         inFile.forEach(member -> this.inFile.put(member.raftId(), member));
@@ -49,20 +54,22 @@ public final class Members {
         return current.keySet().equals(alone) && inFile.keySet().equals(alone);
     }
 
-    /** Null when neither the state nor the file names it. */
+    /** Returns the node from the state, or else from {@code lightraft.toml}; null if neither has it. */
     @Nullable
     Member find(long raftId) {
         Member member = current.get(raftId);
         return member != null ? member : inFile.get(raftId);
     }
 
-    /** The node by {@code lightraft.toml}, or as it was when it was removed; null when neither is known. */
+    /**
+     * Returns the node as {@code lightraft.toml} has it, or as it was when it was removed; null if neither is known.
+     */
     @Nullable
     Member inFile(long raftId) {
         return inFile.get(raftId);
     }
 
-    /** How {@code lightraft.toml} and the state differ, in words; empty when they agree. */
+    /** Describes how {@code lightraft.toml} and the state differ. Empty when they agree. */
     public String differences() {
         List<String> differences = new ArrayList<>();
         current.forEach((id, member) -> {
@@ -83,15 +90,15 @@ public final class Members {
         return String.join("; ", differences);
     }
 
-    /** Whether {@code lightraft.toml} has other addresses of a member than the state, or none. */
+    /** Whether {@code lightraft.toml} lacks this member, or has different addresses for it than the state. */
     public boolean differsInFile(long raftId) {
         Member member = current.get(raftId);
         return member != null && !member.stayingLearner(false).equals(inFile.get(raftId));
     }
 
     /**
-     * Why the others may not find a node that has moved, in words; null when file and state agree where it is. A node that
-     * was away has an old state.
+     * Explains why the others may not find a node that has moved. Null if {@code lightraft.toml} and the state agree on
+     * its address. The state may be outdated if this node was away.
      */
     public @Nullable String soughtElsewhere(long raftId) {
         Member byState = current.get(raftId);
@@ -118,9 +125,9 @@ public final class Members {
     }
 
     /**
-     * A membership change was applied.
+     * Updates the members after a membership change was applied.
      *
-     * @param after the membership that it led to
+     * @param after the resulting membership
      */
     public void changed(ConfChange change, ConfState after) {
         for (Member member : MemberCodec.decode(change.context())) {
@@ -130,13 +137,14 @@ public final class Members {
         for (Member member : List.copyOf(current.values())) {
             if (!after.members().contains(member.raftId())) {
                 current.remove(member.raftId());
-                // Its streams stay: it has to learn of that, and leads on until another one does.
+                // Keep the streams to a removed node. It must learn of its removal, and may lead until another node
+                // does.
                 inFile.putIfAbsent(member.raftId(), member.stayingLearner(false));
             }
         }
     }
 
-    /** The state was replaced by a snapshot. */
+    /** Adopts the members of a snapshot that has replaced the state. */
     public void replaced(List<Member> replicated) {
         if (!replicated.isEmpty()) {
             current.clear();
@@ -145,7 +153,7 @@ public final class Members {
         }
     }
 
-    /** Goes on looking for members at the other address, if state and file differ. */
+    /** Switches each unreachable member between its address in the state and its address in {@code lightraft.toml}. */
     void lookElsewhere(LongPredicate isConnected) {
         for (long id : inFile.keySet()) {
             if (current.containsKey(id) && !isConnected.test(id) && !moved.remove(id)) {
@@ -155,9 +163,9 @@ public final class Members {
     }
 
     /**
-     * The rpc addresses of all nodes to have streams with, by raft id: the members, and those that the file names, as they
-     * may join. A member's address is never used for another node. One that was alone when the cluster began may have none by
-     * the state.
+     * Returns the rpc addresses of all nodes to keep streams to, by raft id. These are the members, and the nodes in
+     * {@code lightraft.toml}, as they may join. A member's address is never used for another node. A node that started
+     * the cluster alone may have no address in the state.
      */
     Map<Long, String> peers() {
         Map<Long, String> peers = new TreeMap<>();
@@ -176,7 +184,7 @@ public final class Members {
         }
     }
 
-    /** The members of a membership, ordered by id. Addresses that are not known are empty. */
+    /** Returns the members of a configuration, ordered by id. Unknown addresses are empty. */
     public List<Member> in(ConfState membership) {
         return membership.members().stream()
                 .map(id -> Objects.requireNonNullElseGet(find(id), () -> new Member(RaftIds.node(id), "", "", "")))

@@ -63,7 +63,9 @@ public final class MembershipChanges {
     }
 
     /**
-     * @param isConnected whether another member, by its raft id, is there
+     * Creates an instance with no request pending.
+     *
+     * @param isConnected whether the member with this raft id is connected
      * @param ownTermCommitted whether this leader has committed an entry of its own term
      */
     public MembershipChanges(Raft raft, Members members, LongPredicate isConnected, BooleanSupplier ownTermCommitted) {
@@ -75,10 +77,10 @@ public final class MembershipChanges {
     /**
      * Begins to carry out a request.
      *
-     * @param future completes when the change is in force and no configuration is joint; fails with
-     *     {@link ReplicaException.Rejected} when the request makes no sense, {@link ReplicaException.Busy} while another
-     *     one is being carried out, or where too few voters would be there, {@link ReplicaException.NoLeader} when this node does not lead, and
-     *     {@link ReplicaException.OutcomeUnknown} when it was begun and not completed
+     * @param future completes when the change is in force and no configuration is joint. Fails with {@link
+     *     ReplicaException.Rejected} when the request is invalid, {@link ReplicaException.Busy} while another one is
+     *     being carried out or if too few voters would be reachable, {@link ReplicaException.NoLeader} when this node
+     *     does not lead, and {@link ReplicaException.OutcomeUnknown} when it was begun and not completed
      */
     public void propose(MemberRequest request, CompletableFuture<Void> future, long deadlineMillis) {
         try {
@@ -148,7 +150,7 @@ public final class MembershipChanges {
         }
     }
 
-    /** The addresses travel in the entry, as the other nodes may have no other way to learn them. */
+    /** Proposes a change. The entry carries the addresses, as the other nodes may have no other way to learn them. */
     private ProposeResult append(MembershipRules.Step change) {
         return raft.proposeConfChange(
                 new ConfChange(false, Transition.AUTO, change.changes(), MemberCodec.encode(change.addresses())));
@@ -163,7 +165,7 @@ public final class MembershipChanges {
         }
     }
 
-    /** An entry was applied here. */
+    /** Ends the pending request if this applied entry decides it. */
     public void applied(long index, long term) {
         PendingRequest request = pending;
         if (request == null || request.index == 0 || index < request.index) {
@@ -179,7 +181,11 @@ public final class MembershipChanges {
         }
     }
 
-    /** @param promote whether to look for learners to promote, too */
+    /**
+     * Advances the pending request, or fails it at its deadline or when the leader changes.
+     *
+     * @param promote whether to promote a learner that has caught up, if no request is pending
+     */
     public void tick(long nowMillis, boolean promote) {
         PendingRequest request = pending;
         if (request == null) {
@@ -196,9 +202,9 @@ public final class MembershipChanges {
     }
 
     /**
-     * Ends a request that was not completed. The answer says how far it came, and so what to do.
+     * Fails a request that was not completed. The message says how far it got, and what to do.
      *
-     * @param untouched the failure of a request of which nothing was done
+     * @param untouched creates the exception if the request has changed nothing
      */
     private void fail(PendingRequest request, String why, Function<String, ReplicaException> untouched) {
         if (request.index != 0) {
@@ -246,7 +252,11 @@ public final class MembershipChanges {
         return peer.replicating() && raft.lastIndex() - peer.matchIndex() <= SMALL_LAG_ENTRIES ? Lag.SMALL : Lag.LARGE;
     }
 
-    /** @param reason without a full stop */
+    /**
+     * Fails the pending request, because the node stops.
+     *
+     * @param reason why it stops, without a final full stop
+     */
     public void stop(String reason) {
         if (pending != null) {
             fail(pending, reason, ReplicaException.Stopped::new);

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
-/** Which requests to change the members make sense. Each method throws what the caller is answered. Owned by the raft loop. */
+/** Validates requests to change the members. The exceptions that it throws go to the client. Owned by the raft loop. */
 final class MembershipRules {
 
     private static final String SEE = " See " + HowTo.SEE_MEMBERS + ".";
@@ -29,21 +29,25 @@ final class MembershipRules {
     private final Members members;
     private final LongPredicate isConnected;
 
-    /** @param isConnected whether another member, by its raft id, is there */
+    /**
+     * Creates a validator that checks against the core's current configuration.
+     *
+     * @param isConnected whether the member with this raft id is connected
+     */
     MembershipRules(Raft raft, Members members, LongPredicate isConnected) {
         this.raft = raft;
         this.members = members;
         this.isConnected = isConnected;
     }
 
-    /** @param addresses that travel with the changes */
+    /** The content of one membership entry: the changes, and the addresses that go with them. */
     record Step(List<Change> changes, List<Member> addresses) {}
 
     /**
-     * The changes that make up a request, in one step.
+     * Validates a request, and returns its changes as one step.
      *
-     * @throws ReplicaException.Rejected when it makes no sense
-     * @throws ReplicaException.Busy when the voters that are there would be no majority
+     * @throws ReplicaException.Rejected when the request is invalid
+     * @throws ReplicaException.Busy when the reachable voters would not be a majority
      */
     Step check(MemberRequest request) {
         Step checked = changes(request);
@@ -52,7 +56,7 @@ final class MembershipRules {
         return checked;
     }
 
-    /** As {@link #check}, but looks at each node by itself only. */
+    /** Like {@link #check}, but only checks each node by itself, not the resulting cluster. */
     Step changes(MemberRequest request) {
         ConfState now = raft.confState();
         List<Change> changes = new ArrayList<>();
@@ -95,7 +99,7 @@ final class MembershipRules {
         return member;
     }
 
-    /** Whether an operator has demoted it. Then it is promoted only when an operator asks for that. */
+    /** Whether an operator has demoted this member. Then only an operator can promote it again. */
     boolean staysLearner(long id) {
         Member member = members.find(id);
         return member != null && member.staysLearner();
@@ -132,7 +136,7 @@ final class MembershipRules {
         return true;
     }
 
-    /** Nobody could take such a change back: that needs a majority, too. */
+    /** Refuses changes that leave no reachable majority. Nobody could undo them, since that needs a majority too. */
     private void refuseLostMajority(List<Change> changes) {
         Set<Long> before = Set.copyOf(raft.confState().voters());
         Set<Long> after = new TreeSet<>(before);
@@ -157,7 +161,10 @@ final class MembershipRules {
         }
     }
 
-    /** Two nodes can't listen at the same address, and one would get what is meant for the other. */
+    /**
+     * Refuses an address that is already in use. Two nodes can't listen at one address, and one would get the other's
+     * messages.
+     */
     private void refuseSharedAddresses(List<Member> changed) {
         Map<Integer, Member> after = new LinkedHashMap<>();
         members.list().forEach(member -> after.put(member.nodeId(), member));

@@ -27,9 +27,11 @@ public final class PeerStreams {
     private Map<Long, String> last = Map.of();
 
     /**
-     * @param unreachable told of each peer whose streams are closed here, as the transport does not report these
-     * @param isConnected also true of this node itself
-     * @param timeoutTicks for so long a member is looked for at one address
+     * Opens the streams to the current peers.
+     *
+     * @param unreachable called for each peer whose streams this class closes, as the transport does not report these
+     * @param isConnected whether a node is connected; also true for this node itself
+     * @param timeoutTicks how long one address of a member is tried before the other one
      */
     public PeerStreams(
             Members members, Effects effects, LongConsumer unreachable, LongPredicate isConnected, int timeoutTicks) {
@@ -48,7 +50,7 @@ public final class PeerStreams {
         }
     }
 
-    /** The members or their addresses have changed. */
+    /** Updates the streams after the members or their addresses have changed. */
     public void update() {
         Map<Long, String> now = members.peers();
         if (now.equals(last)) {

@@ -10,10 +10,10 @@ import java.util.function.LongSupplier;
  * Tells nodes that they were removed, if they missed it because they were down or cut off. Such a node asks for votes, as no
  * leader sends it anything. Each member that it asks answers {@link Frame.NotMember}, and it stops campaigning.
  *
- * <p>One answer is enough, although its sender may not know yet that the node was added again: all that the node stops is
- * campaigning. It campaigns again when it hears from a leader, or has applied more than the sender had. It never stops if its
- * own log is longer than what the sender had applied. Then it may be the only one with the entry that adds it again, and has
- * to lead:
+ * <p>One answer is enough, although its sender may not know yet that the node was added again: the node only stops
+ * campaigning. It campaigns again when it hears from a leader, or has applied more than the sender had. It never stops
+ * if its own log is longer than what the sender had applied. Then it may be the only one with the entry that adds it
+ * again, and has to lead:
  *
  * <pre>
  *   member   applied up to 6: "node 3 is removed"
@@ -26,7 +26,7 @@ public final class RemovedNodes {
 
     public interface Effects extends FrameSender {
 
-        /** This node has learned that it was removed, or that it is a member again. */
+        /** Called when this node learns that it was removed, or that it is a member again. */
         default void removed(boolean removed) {}
     }
 
@@ -34,12 +34,19 @@ public final class RemovedNodes {
     private final LongSupplier admittedBy;
     private final Effects effects;
 
-    /** The applied index of the member that answered so, the highest one; 0 when that is outdated. */
+    /**
+     * The highest applied index of the members that have said this node is removed; 0 if none has, or that is outdated.
+     */
     private long removedAsOfIndex;
 
     private boolean removedAtLastTick;
 
-    /** @param admittedBy the entry by which this node was taken in. A state that is older doesn't know of it; or 0 */
+    /**
+     * Creates the removal check of one node.
+     *
+     * @param admittedBy the index of the entry that admitted this node, or 0. An older state doesn't know of the
+     *     admission
+     */
     public RemovedNodes(Raft raft, LongSupplier admittedBy, Effects effects) {
         this.raft = raft;
         this.admittedBy = admittedBy;
@@ -53,7 +60,10 @@ public final class RemovedNodes {
         }
     }
 
-    /** Answers a node that takes itself for a member and is none; a learner asks for no votes. */
+    /**
+     * Tells a sender that it is not a member, if that is so. This also reaches removed learners, which never ask for
+     * votes.
+     */
     public void received(long from) {
         if (raft.appliedIndex() > 0 && !raft.confState().members().contains(from)) {
             effects.send(from, new Frame.NotMember(raft.appliedIndex()));
@@ -61,9 +71,9 @@ public final class RemovedNodes {
     }
 
     /**
-     * A member has answered that this node is not a member.
+     * Records a member's answer that this node is not a member.
      *
-     * @param index up to which that member has applied the log
+     * @param index that member's applied index
      */
     public void notMember(long index) {
         if (raft.leaderId() == 0 && index >= raft.appliedIndex()) {
@@ -87,7 +97,10 @@ public final class RemovedNodes {
         return removedAtLastTick;
     }
 
-    /** Whether this node is not a member, by all that it knows: what it has not applied yet may add it again. */
+    /**
+     * Whether this node is known to be removed. Its own state counts only when it has applied all committed entries, as
+     * one of them may add it again.
+     */
     public boolean isRemoved() {
         long admission = admittedBy.getAsLong();
         return removedAsOfIndex > 0 && removedAsOfIndex >= admission
@@ -98,7 +111,7 @@ public final class RemovedNodes {
         return isNotMember() || (removedAsOfIndex > 0 && raft.lastIndex() <= removedAsOfIndex);
     }
 
-    /** Whether this node is no member by its own state. */
+    /** Whether this node's own configuration does not contain it. */
     private boolean isNotMember() {
         return !raft.confState().members().contains(raft.id());
     }

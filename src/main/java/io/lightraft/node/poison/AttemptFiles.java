@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Three small files beside a node's snapshots:
+ * Stores the attempts in three small files next to a node's snapshots:
  *
  * <pre>
  *   attempt    1 INDEX COUNT     written in place before each attempt
  *   given-up   1 INDEX
- *   machine    1 BOOT INDEX      the end of the log when the node was first started since the machine was
+ *   machine    1 BOOT INDEX      the end of the log at the node's first start after the machine booted
  * </pre>
  */
 public final class AttemptFiles implements AttemptStore {
@@ -38,7 +38,11 @@ public final class AttemptFiles implements AttemptStore {
     private final long endAtBoot;
     private @Nullable FileChannel attempts;
 
-    /** @param logEnd the last index of the log, before anything is applied */
+    /**
+     * Opens the files, and records the end of the log if the machine was rebooted.
+     *
+     * @param logEnd the last index of the log, before anything is applied
+     */
     public AttemptFiles(SnapshotFiles files, long logEnd) {
         this(files, logEnd, bootId());
     }
@@ -50,7 +54,10 @@ public final class AttemptFiles implements AttemptStore {
         endAtBoot = known.length > 0 && known[1].equals(boot) ? Long.parseLong(known[2]) : begin(boot, logEnd);
     }
 
-    /** Notes this start. On a full disk it can't, and the next one finds out as little. */
+    /**
+     * Records the boot id and the end of the log. That fails on a full disk, and the next start then assumes a reboot,
+     * too.
+     */
     private long begin(String boot, long logEnd) {
         try {
             write(SnapshotFiles.MACHINE, boot + " " + logEnd);
@@ -60,7 +67,10 @@ public final class AttemptFiles implements AttemptStore {
         return logEnd;
     }
 
-    /** Another one after each start of the machine; where none can be had, after each start of the node. */
+    /**
+     * Returns an id that changes with each boot of the machine. If the system has none, it changes with each start of
+     * the node.
+     */
     private static String bootId() {
         try {
             return Files.readString(BOOT_ID).strip();
@@ -69,7 +79,10 @@ public final class AttemptFiles implements AttemptStore {
         }
     }
 
-    /** After a loss of power there may be anything in it, as it is not synced. */
+    /**
+     * Reads the last attempt. The file is not synced, so it may hold garbage after a power loss; that counts as no
+     * attempt.
+     */
     @Override
     public Attempt last() {
         try {
@@ -91,11 +104,11 @@ public final class AttemptFiles implements AttemptStore {
                 channel = FileChannel.open(attempt, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 attempts = channel;
             }
-            // Always as long, so that nothing is left of the one before.
+            // The line has a fixed length, so it overwrites the previous one completely.
             String line = String.format(Locale.ROOT, "%s %019d %d%n", FORMAT, last.index(), last.count());
             channel.write(ByteBuffer.wrap(line.getBytes(StandardCharsets.US_ASCII)), 0);
         } catch (IOException e) {
-            // On a full disk, which is waited for elsewhere. An attempt that is not counted only costs one more.
+            // The disk is full, which is handled elsewhere. An uncounted attempt only costs one more attempt.
             log.debug("can't write {}", attempt, e);
         }
     }
@@ -124,7 +137,7 @@ public final class AttemptFiles implements AttemptStore {
         }
     }
 
-    /** Nothing when there is no such file. */
+    /** Returns the words of a file, or an empty array if there is no such file. */
     private String[] words(String name, int count) {
         try {
             return Files.exists(files.directory().resolve(name)) ? files.words(name, count) : new String[0];

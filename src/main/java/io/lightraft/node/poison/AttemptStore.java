@@ -3,7 +3,7 @@ package io.lightraft.node.poison;
 /** Stores what a node remembers of entries that it could not apply. Used by the apply worker. */
 public interface AttemptStore {
 
-    /** How often an entry was begun by itself; what came of it is not recorded. */
+    /** How often the node has started to apply an entry on its own. The outcome is not recorded. */
     record Attempt(long index, int count) {
 
         static final Attempt NONE = new Attempt(0, 0);
@@ -35,7 +35,7 @@ public interface AttemptStore {
 
     Attempt last();
 
-    /** Outlives the process, but not a loss of power. */
+    /** Saves an attempt. It survives the end of the process, but not a power loss. */
     void save(Attempt attempt);
 
     /** The last entry that this node has given up; 0 for none. */
@@ -44,6 +44,9 @@ public interface AttemptStore {
     /** Promises never to apply an entry. The promise is on disk when it returns. */
     void giveUp(long index);
 
-    /** Entries up to here may have been applied, though the state does not have them: it may have lost them with the power. */
+    /**
+     * Returns the index up to which entries may have been applied even if the state lacks them, as a power loss may
+     * have undone them.
+     */
     long doubtfulUpTo();
 }

@@ -16,10 +16,17 @@ public final class EntryAttempts {
     private long givenUp;
     private long aloneUpTo;
 
-    /** It has ended the process before this one. What the others say of it may spare this one; 0 for none. */
+    /**
+     * The entry that may have ended the previous process; 0 for none. Asking the others first may spare this process.
+     */
     private long suspect;
 
-    /** @param logEnd the last index of the log at the start: what ended the process before, if anything did, is not behind it */
+    /**
+     * Loads the attempts from before the restart.
+     *
+     * @param logEnd the last index of the log at startup. If an entry ended the previous process, it is at or before
+     *     this index
+     */
     public EntryAttempts(AttemptStore store, long logEnd) {
         this.store = store;
         last = store.last();
@@ -33,12 +40,16 @@ public final class EntryAttempts {
         return index <= aloneUpTo;
     }
 
-    /** One of these has failed. */
+    /** Has the entries up to {@code index} applied one by one, because one of them has failed. */
     public void aloneUpTo(long index) {
         aloneUpTo = Math.max(aloneUpTo, index);
     }
 
-    /** Notes that an entry is about to be applied by itself. @return why it must not be; null when it may */
+    /**
+     * Records that an entry is about to be applied on its own.
+     *
+     * @return why it must not be applied, or null if it may
+     */
     public @Nullable StuckEntry begin(long index) {
         if (index == givenUp) {
             return new StuckEntry(index, ENDED + ", or it failed", Outlook.GIVEN_UP);
@@ -54,25 +65,30 @@ public final class EntryAttempts {
         return null;
     }
 
-    /** It has failed, and nothing of it is left. */
+    /** Decides what to do after an attempt has failed and was rolled back: try again, or give up. */
     public StuckEntry failed(long index, String reason) {
         return count(index) < MAX_ATTEMPTS
                 ? new StuckEntry(index, reason, Outlook.TRIES_AGAIN)
                 : exhausted(index, reason, false);
     }
 
-    /** It was no real attempt: the node was stopped meanwhile, or runs a release that can't read the entry. */
+    /**
+     * Takes back the last attempt, which does not count: the node was stopped meanwhile, or its release can't read the
+     * entry.
+     */
     public void forget(long index) {
         save(new Attempt(index, Math.max(0, count(index) - 1)));
     }
 
     /**
-     * Promises never to apply it, unless it may have been applied once; on disk when it returns.
+     * Promises never to apply the entry, unless this node may have applied it before. The promise is on disk when this
+     * returns.
      *
-     * @param ordered whether an operator takes the blame in that case
+     * @param ordered whether an operator has asked for it, and accepts that risk
      */
     public StuckEntry exhausted(long index, String reason, boolean ordered) {
-        boolean owesAnother = givenUp > index; // those who stand there have this one, and give their state away
+        // the nodes stuck there have applied this entry, and can send their state
+        boolean owesAnother = givenUp > index;
         if (owesAnother || !ordered && index <= store.doubtfulUpTo()) {
             return new StuckEntry(index, reason, Outlook.IN_DOUBT);
         }
@@ -84,7 +100,11 @@ public final class EntryAttempts {
         }
     }
 
-    /** Promises not to apply an entry that is still to come. @return null when it can't promise that */
+    /**
+     * Promises never to apply an entry that this node has not reached yet.
+     *
+     * @return null if it can't make that promise
+     */
     public @Nullable StuckEntry giveUpAhead(long index, long appliedIndex, boolean ordered) {
         if (index != givenUp) {
             boolean owesAnother = givenUp > appliedIndex;

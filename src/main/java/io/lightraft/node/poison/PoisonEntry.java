@@ -25,33 +25,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out with the other members what becomes of an entry that this node can't apply:
+ * Agrees with the other members on what to do with an entry that this node can't apply:
  *
  * <pre>
- *   somebody has applied it     this node gets a copy of that one's state ({@code Healing})
+ *   somebody has applied it     this node gets a copy of that node's state ({@code Healing})
  *   all have given it up        each applies it as a write that failed, and goes on
- *   somebody is missing         an operator may speak for that member
+ *   somebody is missing         an operator may give it up on that member's behalf
  * </pre>
  *
- * Owned by the raft loop, but for {@link #standstill}.
+ * Owned by the raft loop, except for {@link #standstill}.
  */
 public final class PoisonEntry {
 
     public interface Effects extends FrameSender {
 
         /**
-         * The apply worker takes entries again, beginning with the one at which it stands.
+         * Has the apply worker resume, starting with the entry at which it is stuck.
          *
-         * @param failed the entry to be applied as one that failed; 0 for none
-         * @param round counts these calls; to be told with what {@link #stands} is given
+         * @param failed the index of an entry to apply as a failed write; 0 for none
+         * @param round the sequence number of this call; later calls of {@link #stands} must carry it
          */
         default void applyAgain(long failed, int round) {}
 
         /**
-         * Has this node promise never to apply an entry. Comes back as {@link #stands} if it can.
+         * Has this node promise never to apply an entry. If it can, {@link #stands} is called.
          *
-         * @param reason why it can't be applied here, if that is known
-         * @param ordered whether an operator wants it
+         * @param reason why the entry can't be applied here, if that is known
+         * @param ordered whether an operator has asked for this
          */
         default void giveUp(long index, String reason, boolean ordered) {}
     }
@@ -64,10 +64,13 @@ public final class PoisonEntry {
     private static final int SILENT_MILLIS = 4_000;
     private static final int RETRY_MILLIS = 1_000;
 
-    /** Before a second attempt, which may end this process, the others get time to start and to say what they know. */
+    /**
+     * The delay before a second attempt, which may end this process. It gives the others time to start and to report
+     * what they know.
+     */
     private static final int LISTEN_MILLIS = 5_000;
 
-    /** How long it leaves it to others to lead. */
+    /** How long a stuck node waits for another one to lead, before it campaigns itself. */
     private static final int PATIENT_ELECTION_TIMEOUTS = 3;
 
     private final Raft raft;
@@ -80,26 +83,26 @@ public final class PoisonEntry {
 
     private @Nullable StuckEntry standing;
 
-    /** What others have said of that entry. */
+    /** What each other member has reported about the stuck entry. */
     private final Map<Long, Fate> fates = new HashMap<>();
 
-    /** When each said so last, in ticks. */
+    /** The tick at which each member last reported. */
     private final Map<Long, Long> heard = new HashMap<>();
 
     private long ticks;
 
-    /** Members for whom an operator has spoken; null as long as none has. */
+    /** The members that an operator has declared missing; null until an operator has given up the entry. */
     private @Nullable Set<Long> missing;
 
-    /** Whether the apply worker has taken it up again, and has not answered yet. */
+    /** Whether the apply worker is retrying the entry, and has not answered yet. */
     private boolean retrying;
 
-    /** Whether it has been asked to give the entry up, and has not answered yet. */
+    /** Whether the apply worker was asked to give the entry up, and has not answered yet. */
     private boolean promising;
 
     private int round;
 
-    /** Operators who wait for the end of it. */
+    /** The operators' requests that wait for this node to get past the entry. */
     private final List<CompletableFuture<Void>> ordered = new ArrayList<>();
 
     private long lastFailed;
@@ -110,7 +113,11 @@ public final class PoisonEntry {
     private long loggedIndex;
     private volatile @Nullable String standstill;
 
-    /** @param quarantine why this node's state is wrong; null when it is not */
+    /**
+     * Creates the handler of one node.
+     *
+     * @param quarantine why this node's state is wrong; null when it is not
+     */
     public PoisonEntry(
             Raft raft,
             PeerContacts contacts,
@@ -128,17 +135,17 @@ public final class PoisonEntry {
         patientTicks = PATIENT_ELECTION_TIMEOUTS * electionTimeoutTicks;
     }
 
-    /** Why this node takes no SQL, in sentences; null when it does. Any thread. */
+    /** Explains in full sentences why this node takes no SQL, or returns null if it is not stuck. Thread-safe. */
     public @Nullable String standstill() {
         return standstill;
     }
 
-    /** The entry at which this node stands; 0 for none. */
+    /** Returns the index of the entry at which this node is stuck, or 0 if it is not stuck. */
     public long index() {
         return standing == null ? 0 : standing.index();
     }
 
-    /** The apply worker has come to an entry and not through it, and drops all that it is given until told otherwise. */
+    /** Called when the apply worker is stuck at an entry. The worker drops all entries until it is told to resume. */
     public void stands(StuckEntry newStanding) {
         if (newStanding.outlook() == Outlook.GIVEN_UP_AHEAD) {
             others().stream()
@@ -147,7 +154,7 @@ public final class PoisonEntry {
             return;
         }
         if (newStanding.round() != round) {
-            return; // it has been told to go on since
+            return; // stale: the worker was told to resume since
         }
         if (newStanding.index() != index()) {
             fates.clear();
@@ -171,7 +178,8 @@ public final class PoisonEntry {
             return;
         }
         ticks++;
-        // What is no promise holds as long as it is repeated; and nothing does once the disk is gone on which it stood.
+        // A report that is not a promise expires unless it is repeated. Even a promise ends when its sender loses its
+        // disk.
         fates.entrySet()
                 .removeIf(told ->
                         contacts.isBlank(told.getKey()) || !isPromise(told.getValue()) && !isPresent(told.getKey()));
@@ -220,7 +228,7 @@ public final class PoisonEntry {
             }
             describe();
         } else if (standing == null && asks && !isBlank() && (told.ordered() || isWithoutHope())) {
-            // Should it be in doubt, an operator need not call it missing.
+            // Answer even if this node can't promise anything, so that an operator need not declare it missing.
             sendFate(from, told.index(), Fate.STUCK, null);
             if (told.fate() == Fate.GIVEN_UP) {
                 effects.giveUp(told.index(), "", told.ordered());
@@ -228,25 +236,26 @@ public final class PoisonEntry {
         }
     }
 
-    /** It may have had the entry before its disk was emptied, and knows nothing of that. */
+    /** Whether this node has no data. It may have applied the entry before its disk was emptied, and would not know. */
     private boolean isBlank() {
         return raft.appliedIndex() == 0;
     }
 
     /**
-     * Whether nobody leads for long, so that this node won't get as far as the entry: those who stand there may know of a change
-     * of the members behind it, and must not be elected before they have applied that.
+     * Whether there has been no leader for so long that this node won't reach the entry. The stuck nodes may know of a
+     * later membership change, and must not be elected before they have applied it.
      */
     private boolean isWithoutHope() {
         return leaderlessTicks > 2 * patientTicks;
     }
 
     /**
-     * An operator speaks for members that can't: what these alone have acknowledged is lost.
+     * Gives up the entry on an operator's order, also on behalf of missing members. Writes that only those members have
+     * acknowledged are lost.
      *
-     * @param absent raft ids
-     * @param done completes when this node has got past the entry. Fails with {@link ReplicaException.Rejected} when it doesn't
-     *     stand there, or waits for others than those
+     * @param absent the raft ids of the missing members
+     * @param done completes when this node has got past the entry. Fails with {@link ReplicaException.Rejected} when
+     *     this node is not stuck at that entry, or waits for other members than those
      */
     public void order(long index, Collection<Long> absent, CompletableFuture<Void> done) {
         String objection = objection(index, absent);
@@ -282,7 +291,7 @@ public final class PoisonEntry {
                         + " too: what it alone has acknowledged is lost then.";
     }
 
-    /** The node stops. */
+    /** Fails the operators' waiting requests, because the node stops. */
     public void stop(String reason) {
         ordered.forEach(done -> done.completeExceptionally(new ReplicaException.Stopped(reason + ".")));
         ordered.clear();
@@ -307,26 +316,31 @@ public final class PoisonEntry {
         }
     }
 
-    /** Whether every member has failed at the entry. It is none's fault then, and one attempt of each is enough. */
+    /**
+     * Whether every member has failed at the entry. Then no single node is to blame, and one attempt each is enough.
+     */
     private boolean doAllFail() {
         List<Long> others = others();
         return !others.isEmpty()
                 && others.stream().allMatch(id -> fates.containsKey(id) && fates.get(id) != Fate.APPLIED);
     }
 
-    /** The members don't wait for the word of a node that was removed, so it may not be the only one that applies the entry. */
+    /**
+     * Whether this node may retry the entry. The members don't wait for a removed node's report, so it must not be the
+     * only one to apply it.
+     */
     private boolean mayTryAgain() {
         return raft.confState().members().contains(raft.id()) || fates.containsValue(Fate.APPLIED);
     }
 
-    /** Who has applied the entry and is to be asked for a copy of its state; 0 for nobody. */
+    /** Returns the member to ask for a copy of its state, because it has applied the entry; 0 if there is none. */
     public long donor() {
         if (standing == null || standing.outlook() == Outlook.TRIES_AGAIN) {
             return 0;
         }
         long leader = raft.leaderId();
         if (fates.get(leader) == Fate.APPLIED || leader != 0 && leader != raft.id() && !understands(leader)) {
-            return leader; // an older release sends one if it has got so far, and says nothing otherwise
+            return leader; // an older release sends a copy if it has got that far, and stays silent otherwise
         }
         return fates.entrySet().stream()
                 .filter(other -> other.getValue() == Fate.APPLIED && contacts.isConnected(other.getKey()))
@@ -335,7 +349,7 @@ public final class PoisonEntry {
                 .orElse(0);
     }
 
-    /** This node's state is another one's now. */
+    /** Resumes applying, after this node's state was replaced by another node's. */
     public void stateReplaced() {
         if (standing != null) {
             applyAgain(0);
@@ -343,7 +357,7 @@ public final class PoisonEntry {
         }
     }
 
-    /** Entries up to this one are in the state. */
+    /** Ends the standstill once the stuck entry is applied. */
     public void applied(long index) {
         if (standing != null && index >= standing.index()) {
             endStandstill();
@@ -376,7 +390,7 @@ public final class PoisonEntry {
         return fate == Fate.GIVEN_UP || fate == Fate.FAILED;
     }
 
-    /** Who has not given the entry up yet, besides this node. */
+    /** Returns the other members that have not given the entry up yet, except those declared missing. */
     private Set<Long> silent() {
         return others().stream()
                 .filter(id -> !isPromise(fates.get(id)))

@@ -3,8 +3,9 @@ package io.lightraft.node.poison;
 /**
  * An entry that a node can't apply, with the reason.
  *
- * @param reason in words, without a full stop
- * @param round how often the apply worker had been told to go on when it said so: an older word means nothing any more
+ * @param reason why it can't be applied, without a final full stop
+ * @param round how often the apply worker had been told to resume when it reported this. A report from an older round
+ *     is stale
  */
 public record StuckEntry(long index, String reason, Outlook outlook, int round) {
 
@@ -16,15 +17,15 @@ public record StuckEntry(long index, String reason, Outlook outlook, int round) 
         return new StuckEntry(index, reason, outlook, newRound);
     }
 
-    /** What the node can do about it by itself. */
+    /** What the node can do about the entry by itself. */
     public enum Outlook {
-        /** Try once more. */
+        /** The node will try once more. */
         TRIES_AGAIN,
-        /** Nothing: it has promised never to apply it. */
+        /** The node has promised never to apply the entry. */
         GIVEN_UP,
-        /** It has not come so far, and has promised the same. */
+        /** The node has not reached the entry yet, and has promised never to apply it. */
         GIVEN_UP_AHEAD,
-        /** Nothing: it may have applied it before it lost what it had not synced, and can't promise anything. */
+        /** The node can't promise anything: it may have applied the entry, and then lost its unsynced data. */
         IN_DOUBT
     }
 }

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
- * Puts commands into the leader's log, each behind a header with what must be the same wherever it is applied: this
+ * Appends commands to the leader's log. Each gets a header with the values that must be the same on all nodes: this
  * node's clock, and a seed. Owned by the raft loop.
  */
 public final class CommandAppender implements ProposalIntake.Appender {
@@ -32,7 +32,7 @@ public final class CommandAppender implements ProposalIntake.Appender {
     @Override
     public ProposalReply append(UUID source, long firstNumber, List<byte[]> commands) {
         if (health.isDiskFull()) {
-            // While somebody may be taking over, the writes wait for the successor.
+            // While another node may be taking over, the writes wait for the successor.
             return raft.leadTransferPending() || raft.isLeaving()
                     ? ProposalReply.TRANSFERRING
                     : ProposalReply.DISK_FULL;

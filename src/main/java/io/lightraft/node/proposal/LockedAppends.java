@@ -10,13 +10,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Appends to the leader's log what the holder of the write lock asks for, and finds out what becomes of it. An entry is
- * known by its index and term: if another one is applied in its place, or one of a later term before it, it never will
- * be. Owned by the raft loop.
+ * Appends the commands of the write lock's holder to the leader's log, and finds out their fate. An entry is identified
+ * by its index and term. It will never be applied once another entry is applied at its index, or an entry of a later
+ * term before it. Owned by the raft loop.
  */
 final class LockedAppends<R> implements QueuedWriteLock.Owner<R> {
 
-    /** Not that of any proposal, as those count from 1. */
+    /** The proposal number in these entries' headers. Real proposals count from 1, so none has it. */
     private static final long NUMBER = 0;
 
     private final UUID incarnation;
@@ -75,7 +75,7 @@ final class LockedAppends<R> implements QueuedWriteLock.Owner<R> {
         }
     }
 
-    /** The state machine's content came from a snapshot, which may hold them or not. */
+    /** Fails the open appends as outcome unknown: the snapshot that replaced the state may or may not contain them. */
     void snapshotInstalled() {
         failAsUnknown("this node was rebuilt from a snapshot");
     }

@@ -3,7 +3,7 @@ package io.lightraft.node.proposal;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A command on its way, at the node where it was given. Owned by the raft loop.
+ * A proposal that its origin still keeps track of. Owned by the raft loop.
  *
  * @param <R> the result of the command
  */
@@ -11,16 +11,19 @@ final class PendingProposal<R> {
 
     final byte[] command;
 
-    /** Applied a second time it does nothing and gives the first result, so it may be proposed again at any time. */
+    /**
+     * Whether applying the command a second time does nothing and returns the first result. Then it may be proposed
+     * again at any time.
+     */
     final boolean repeatable;
 
     final CompletableFuture<R> future;
     final long deadlineMillis;
 
-    /** The leader of the present term has said what it did with it. */
+    /** Whether the leader of the current term has replied to this proposal. */
     boolean answered;
 
-    /** Its fate is known; it is kept only while an answer to it is still owed. */
+    /** Whether its fate is known. A resolved proposal is kept only until the leader has replied. */
     boolean resolved;
 
     public PendingProposal(byte[] command, boolean repeatable, CompletableFuture<R> future, long deadlineMillis) {
@@ -30,10 +33,10 @@ final class PendingProposal<R> {
         this.deadlineMillis = deadlineMillis;
     }
 
-    /** It may have been applied under an earlier number, so a refusal does not mean that it was not done. */
+    /** Whether it may have been applied under an earlier number. Then a refusal does not mean that it was not done. */
     boolean mayBeDone;
 
-    /** The same command, to be proposed under another number, while an answer to this one may still be owed. */
+    /** Returns a copy to propose under a new number, while this one may still wait for the leader's reply. */
     PendingProposal<R> again() {
         PendingProposal<R> again = new PendingProposal<>(command, repeatable, future, deadlineMillis);
         again.mayBeDone = true;

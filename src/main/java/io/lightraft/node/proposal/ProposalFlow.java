@@ -11,9 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Passes commands through a node: as their origin it decides what became of them ({@link ProposalOrigin}), and as the
- * leader it takes those of all nodes in ({@link WriteQueue}, {@link ProposalIntake}). Its own go the way of any other's,
- * but for those of transactions ({@link LockedAppends}). Owned by the raft loop.
+ * Routes commands through a node. As their origin, the node decides their fate ({@link ProposalOrigin}). As the leader,
+ * it accepts the commands of all nodes ({@link WriteQueue}, {@link ProposalIntake}). The leader's own commands take the
+ * same path as any other node's, except those of transactions ({@link LockedAppends}). Owned by the raft loop.
  */
 public final class ProposalFlow<R> {
 
@@ -27,7 +27,11 @@ public final class ProposalFlow<R> {
     private final LockedAppends<R> lockedAppends;
     private long nowMillis;
 
-    /** @param whyNoAnswer in words, for those who wait */
+    /**
+     * Creates the proposal flow of one node.
+     *
+     * @param whyNoAnswer explains to a waiting client why there is no answer
+     */
     public ProposalFlow(
             UUID incarnation,
             Raft raft,
@@ -51,7 +55,11 @@ public final class ProposalFlow<R> {
         nowMillis = millis;
     }
 
-    /** @param repeatable applied a second time it does nothing and gives the first result */
+    /**
+     * Proposes a command. The future gets its result.
+     *
+     * @param repeatable whether applying the command a second time does nothing and returns the first result
+     */
     public void propose(byte[] command, boolean repeatable, CompletableFuture<R> future, long timeoutMillis) {
         origin.propose(new PendingProposal<>(command, repeatable, future, nowMillis + timeoutMillis));
     }
@@ -110,12 +118,12 @@ public final class ProposalFlow<R> {
         queue.expire(nowMillis);
     }
 
-    /** Refuses what this node has not sent to a leader yet. */
+    /** Refuses the proposals that this node has not sent to a leader yet. */
     public void refuseWaiting() {
         origin.refuseWaiting();
     }
 
-    /** How many writers wait on the leader until a transaction has written. */
+    /** Returns how many writers wait on the leader for a transaction's write lock. */
     public int waitingWriters() {
         return queue.waiting();
     }
@@ -130,7 +138,11 @@ public final class ProposalFlow<R> {
         origin.stop(reason);
     }
 
-    /** @param frame with deadlines in the place of timeouts */
+    /**
+     * Sends proposals to the leader, which may be this node.
+     *
+     * @param frame holds deadlines, which are converted to timeouts here
+     */
     private void send(long leader, Frame.Proposals frame) {
         Frame.Proposals asked = frame.asOf(nowMillis);
         if (leader == raft.id()) {

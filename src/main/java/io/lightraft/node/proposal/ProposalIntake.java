@@ -14,12 +14,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's side of proposals: each is appended at most once in a term, and its reply repeated unchanged. Forgets
- * everything when the term ends, as no proposal of an earlier term is accepted. Owned by the raft loop.
+ * The leader's side of proposals. Each is appended at most once in a term, and a duplicate gets the same reply again.
+ * Forgets everything when the term ends, as no proposal of an earlier term is accepted. Owned by the raft loop.
  */
 final class ProposalIntake {
 
-    /** Puts commands into the leader's log, all or none, and says which. */
+    /** Appends commands to the leader's log, all or none, and returns the outcome. */
     interface Appender {
         ProposalReply append(UUID incarnation, long firstNumber, List<byte[]> commands);
     }
@@ -33,10 +33,11 @@ final class ProposalIntake {
     }
 
     /**
-     * Takes a frame, in the same turn in which its sender checked that this node leads {@code currentTerm}.
+     * Appends the new proposals of a frame. The caller must have checked, in the same turn, that this node leads {@code
+     * currentTerm}.
      *
-     * @return the replies to send back; null when the frame has nothing that can be answered (another term, a gap), or
-     *     comes for the first time and was appended: its sender hears of that when it applies it
+     * @return the replies to send back. Null if there is nothing to reply to (another term, or a gap). Also null if the
+     *     frame is new and was appended, as its sender finds that out when it applies the entries
      */
     Frame.@Nullable ProposalReplies accept(Frame.Proposals frame, long currentTerm) {
         if (frame.term() != currentTerm) {
@@ -60,7 +61,7 @@ final class ProposalIntake {
         return needless ? null : replies;
     }
 
-    /** The replies on what was taken before; nothing is appended. */
+    /** Returns the replies to those proposals of the frame that were handled before, or null. Appends nothing. */
     Frame.@Nullable ProposalReplies known(Frame.Proposals frame, long currentTerm) {
         if (frame.term() != currentTerm) {
             return null;
@@ -70,12 +71,12 @@ final class ProposalIntake {
         return source.replies(frame, frame.firstNumber() + frame.commands().size());
     }
 
-    /** The number that is expected next of a source. */
+    /** Returns the next proposal number expected from an incarnation. */
     long next(UUID incarnation, long currentTerm) {
         return source(incarnation, currentTerm).next;
     }
 
-    /** Refuses a number before its turn has come; its sender has to be told by the caller. */
+    /** Refuses a proposal before its turn has come. The caller must tell its sender. */
     void refuse(UUID incarnation, long currentTerm, long number) {
         source(incarnation, currentTerm).refuse(number);
     }
@@ -123,7 +124,7 @@ final class ProposalIntake {
             }
         }
 
-        /** The end of what can be appended at once: a number that was refused ends it. */
+        /** Returns the end (exclusive) of the numbers that can be appended together. A refused number ends the run. */
         long endOfRun(long end) {
             Long obstacle = refused.ceiling(next);
             return obstacle == null ? end : Math.min(end, obstacle);

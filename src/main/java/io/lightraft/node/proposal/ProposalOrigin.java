@@ -19,13 +19,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the fate of the commands that were given to this node, exactly:
+ * Decides the fate of the commands that were given to this node, by these rules:
  *
  * <ul>
  *   <li>applied here under its id (incarnation, term, number): done, and this is its result;
  *   <li>an entry of a later term is applied here and the id was not seen: it can never commit, so it is proposed again;
  *   <li>refused by the leader of its term, which then never appends it: not done;
- *   <li>the state came by a snapshot while it was under way: outcome unknown, unless it is repeatable: then it is
+ *   <li>a snapshot replaced the state while it was under way: outcome unknown, unless it is repeatable: then it is
  *       proposed again;
  *   <li>the deadline passed while it was under way: outcome unknown.
  * </ul>
@@ -55,12 +55,14 @@ public final class ProposalOrigin<R> {
     private long stuckNumber;
     private int stuckCalls;
 
-    /** No open proposal has an earlier deadline; a later one than this may be the earliest. */
+    /** A lower bound on the deadlines of all open proposals. */
     private long earliestDeadlineMillis = Long.MAX_VALUE;
 
     /**
-     * @param sendTo takes a leader's raft id and a frame for it; may bring the replies before it returns
-     * @param whyNoAnswer the words for a command that met its deadline before it could be sent
+     * Creates the origin for one incarnation.
+     *
+     * @param sendTo sends a frame to the leader with this raft id; may deliver the replies before it returns
+     * @param whyNoAnswer explains why a command reached its deadline without an answer
      */
     ProposalOrigin(
             UUID incarnation,
@@ -92,7 +94,7 @@ public final class ProposalOrigin<R> {
         earliestDeadlineMillis = Math.min(earliestDeadlineMillis, pending.deadlineMillis);
     }
 
-    /** Who leads the present term; 0 when unknown. */
+    /** Sets the current term and its leader; 0 when the leader is unknown. */
     void leaderIs(long term, long leader) {
         if (term != leaderTerm || leader != leaderId) {
             leaderTerm = term;
@@ -101,7 +103,7 @@ public final class ProposalOrigin<R> {
         }
     }
 
-    /** Gives what waits a number in the leader's term and sends it. */
+    /** Numbers the waiting proposals in the leader's term, and sends them. */
     void flush() {
         if (leaderId == 0 || transferring) {
             return;
@@ -120,7 +122,7 @@ public final class ProposalOrigin<R> {
         send(window);
     }
 
-    /** Sends again what the leader has not answered: on a new stream to it. */
+    /** Resends the proposals that the leader has not answered, such as after a reconnect. */
     void resend() {
         transferring = false;
         ProposalWindow<R> window = windows.get(leaderTerm);
@@ -131,9 +133,8 @@ public final class ProposalOrigin<R> {
     }
 
     /**
-     * Sends again what the leader has not answered, if it has answered nothing since this was called before; then after
-     * twice the time, and so on, as a leader that is merely slow has all of it in its queue. To be called every few
-     * ticks.
+     * Resends the unanswered proposals if the leader has answered none since the last call. It then backs off
+     * exponentially, since a leader that is merely slow has them all in its queue. Call it every few ticks.
      */
     void resendIfStuck() {
         transferring = false;
@@ -194,7 +195,7 @@ public final class ProposalOrigin<R> {
         };
     }
 
-    /** Null when it is not. */
+    /** Returns the exception for a command that is too long, or null if it is within the limit. */
     static @Nullable ReplicaException tooLong(byte[] command) {
         return command.length <= MAX_COMMAND_BYTES
                 ? null
@@ -202,7 +203,9 @@ public final class ProposalOrigin<R> {
                         + MAX_COMMAND_BYTES + ". Split it.");
     }
 
-    /** An entry was applied here. {@code header} is null for one without a command. */
+    /**
+     * Decides the fate of proposals from an entry that was applied here. {@code header} is null if it has no command.
+     */
     void applied(long term, @Nullable EntryHeader header, @Nullable R result) {
         if (!windows.isEmpty() && windows.firstKey() < term) {
             proposeAgain(term);
@@ -216,7 +219,10 @@ public final class ProposalOrigin<R> {
         }
     }
 
-    /** The state machine's content came from a snapshot: what it holds of this node's proposals can't be told. */
+    /**
+     * Handles a snapshot that has replaced the state. There is no way to tell which of this node's proposals it
+     * contains.
+     */
     void snapshotInstalled() {
         ReplicaException unknown = new ReplicaException.OutcomeUnknown(
                 "outcome unknown: this node was rebuilt from a snapshot while the write was under way. Look whether it"
@@ -260,7 +266,7 @@ public final class ProposalOrigin<R> {
         }
     }
 
-    /** Refuses what was not sent, whatever its deadline. */
+    /** Refuses all proposals that were not sent yet, whatever their deadlines. */
     void refuseWaiting() {
         while (!waiting.isEmpty()) {
             refuse(waiting.poll());
@@ -292,7 +298,7 @@ public final class ProposalOrigin<R> {
         return expired;
     }
 
-    /** Ends everything: the node stops. */
+    /** Fails all open proposals, because the node stops. */
     void stop(String reason) {
         for (PendingProposal<R> pending : waiting) {
             notDone(pending, new ReplicaException.Stopped(reason + ". Nothing was done."));
@@ -342,7 +348,10 @@ public final class ProposalOrigin<R> {
         pendingBytes -= pending.command.length;
     }
 
-    /** Again and again, since the replies of a leader on this node come at once and make room for more. */
+    /**
+     * Sends as much as the window allows. It loops, because a leader on this node replies at once, which frees the
+     * window.
+     */
     private void send(ProposalWindow<R> window) {
         List<Frame.Proposals> frames = window.unsent();
         while (!frames.isEmpty()) {

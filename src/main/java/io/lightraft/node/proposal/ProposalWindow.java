@@ -10,15 +10,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node proposed to the leader of one term, by number. A proposal stays in it until its fate is known and the
- * leader has answered it, so that the numbers that the leader has not seen yet never get a hole.
+ * The proposals that this node made to the leader of one term, by number. A proposal stays until its fate is known and
+ * the leader has answered it, so there is never a gap in the numbers that the leader has not seen yet.
  */
 final class ProposalWindow<R> {
 
-    /** Enough to fill a stream, small enough not to hold up what comes behind. */
+    /** The size of the commands in one frame. Large enough to fill a stream, small enough not to delay later frames. */
     private static final int FRAME_BYTES = 1 << 20;
 
-    /** What may be under way without an answer; well below what the transport queues for a peer. */
+    /** How many bytes may be in flight without a reply. Well below what the transport queues for a peer. */
     private static final int UNDER_WAY_BYTES = 8 * FRAME_BYTES;
 
     private final UUID incarnation;
@@ -30,7 +30,11 @@ final class ProposalWindow<R> {
     private long lowestUnanswered = 1;
     private long underWayBytes;
 
-    /** @param leaderId of the node that leads the term */
+    /**
+     * Creates an empty window.
+     *
+     * @param leaderId the raft id of the term's leader
+     */
     ProposalWindow(UUID incarnation, long term, long leaderId) {
         this.incarnation = incarnation;
         this.term = term;
@@ -42,7 +46,7 @@ final class ProposalWindow<R> {
         byNumber.put(nextNumber++, pending);
     }
 
-    /** Takes note of a leader's answer; gives the proposal if it was refused, which settles its fate. */
+    /** Records the leader's reply. Returns the proposal if it was refused, which settles its fate; else null. */
     @Nullable
     PendingProposal<R> answered(long number, ProposalReply reply) {
         PendingProposal<R> pending = byNumber.get(number);
@@ -61,7 +65,7 @@ final class ProposalWindow<R> {
         return refused ? pending : null;
     }
 
-    /** The proposal with this number was applied; gives it, unless its fate was known before. */
+    /** Records that the proposal with this number was applied. Returns it, or null if its fate was already known. */
     @Nullable
     PendingProposal<R> applied(long number) {
         PendingProposal<R> pending = byNumber.get(number);
@@ -75,7 +79,10 @@ final class ProposalWindow<R> {
         return pending;
     }
 
-    /** Their fate is open and will never be seen here; gives them. What the leader has not answered keeps its number. */
+    /**
+     * Resolves and returns the open proposals, whose fate this node will never see. Those that the leader has not
+     * answered keep their numbers.
+     */
     List<PendingProposal<R>> passed() {
         List<PendingProposal<R>> passed = unresolved();
         passed.forEach(pending -> pending.resolved = true);
@@ -88,7 +95,7 @@ final class ProposalWindow<R> {
         return byNumber.values().stream().filter(pending -> !pending.resolved).toList();
     }
 
-    /** The lowest number without an answer; what is not numbered yet when all are answered. */
+    /** Returns the lowest number without a reply, or the next unused number if all are answered. */
     long lowestUnanswered() {
         return lowestUnanswered;
     }
@@ -97,15 +104,15 @@ final class ProposalWindow<R> {
         return lowestUnanswered == nextNumber;
     }
 
-    /** All that is unanswered counts as not sent. */
+    /** Marks all unanswered proposals as not sent. */
     void rewind() {
         nextToSend = lowestUnanswered;
         underWayBytes = 0;
     }
 
     /**
-     * What was not sent yet, in order, as far as the bound on what is under way lets it go; the caller sends it. In
-     * place of timeouts the frames have the deadlines, which is the same from the clock's zero on.
+     * Returns frames with the unsent proposals, in order, up to the limit on bytes in flight. The caller must send
+     * them. The frames hold deadlines instead of timeouts: a deadline is a timeout counted from time zero.
      */
     List<Frame.Proposals> unsent() {
         if (nextToSend == nextNumber) {

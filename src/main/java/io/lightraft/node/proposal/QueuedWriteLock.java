@@ -4,15 +4,18 @@ import io.lightraft.node.api.WriteLock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A write lock, from the request for it on; its place is in the {@link WriteQueue}. Any thread asks, the raft loop acts. */
+/**
+ * A write lock that waits in the {@link WriteQueue} or was granted. Any thread may call it; the raft loop does the
+ * work.
+ */
 public final class QueuedWriteLock<R> implements WriteLock<R> {
 
-    /** Takes a question to the raft loop, as {@code EventLoop.ask}. */
+    /** Runs a request on the raft loop, like {@code EventLoop.ask}. */
     public interface Loop<R> {
         CompletableFuture<R> ask(String what, Consumer<CompletableFuture<R>> question);
     }
 
-    /** Called on the raft loop. */
+    /** Carries out the lock's operations. Called on the raft loop. */
     interface Owner<R> {
         void append(QueuedWriteLock<R> lock, byte[] command, boolean last, CompletableFuture<R> result);
 
@@ -29,8 +32,10 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
     private volatile boolean over;
 
     /**
-     * @param term of the leader that is asked for it
-     * @param deadlineMillis until which it has to be granted
+     * Creates a request for the lock.
+     *
+     * @param term the term of the leader that is asked for the lock
+     * @param deadlineMillis the time by which the lock must be granted
      */
     QueuedWriteLock(
             long term, long deadlineMillis, CompletableFuture<WriteLock<R>> granted, Loop<R> loop, Owner<R> owner) {
@@ -41,7 +46,7 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
         this.owner = owner;
     }
 
-    /** False when nobody waits for it any more. */
+    /** Grants the lock. Returns false if nobody waits for it any more. */
     boolean grant() {
         isGranted = true;
         return granted.complete(this);

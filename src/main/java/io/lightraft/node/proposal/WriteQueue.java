@@ -17,21 +17,28 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes that wait on the leader, in the order in which they came. While a transaction holds the write lock the
- * others wait; whoever reaches its deadline here is refused. With no transaction about, everything passes through to the
- * intake. Owned by the raft loop.
+ * The writes that wait on the leader, in order of arrival. While a transaction holds the write lock, other writes wait
+ * here, and are refused at their deadline. Without a transaction, everything passes straight through to the intake.
+ * Owned by the raft loop.
  */
 final class WriteQueue<R> {
 
     private static final long MAX_PARKED_BYTES = 64L << 20;
     private static final byte[] NOTHING = {};
 
-    /** What a refusal needs to arrive before its deadline: a tenth of the time, at the most this. */
+    /**
+     * A write is refused early, so that the refusal arrives before its deadline: by a tenth of its timeout, but at most
+     * by this.
+     */
     private static final long MAX_DELIVERY_MILLIS = 500;
 
     private sealed interface Waiter<R> permits ParkedProposals, LockRequest {}
 
-    /** @param commands those of the frame; empty where one was refused */
+    /**
+     * A frame of proposals that waits for the lock to be released.
+     *
+     * @param commands the frame's commands; a refused one is replaced by an empty array
+     */
     private record ParkedProposals<R>(long from, Frame.Proposals frame, List<byte[]> commands, long[] deadlines)
             implements Waiter<R> {}
 
@@ -45,7 +52,10 @@ final class WriteQueue<R> {
     private final Map<UUID, Long> parkedEnds = new HashMap<>();
     private @Nullable QueuedWriteLock<R> lock;
 
-    /** What has to be applied before the lock is granted, and once its holder has committed, before it is free. */
+    /**
+     * The index that must be applied before the lock is granted. After its holder has committed: before the lock is
+     * released.
+     */
     private long lockedBehind;
 
     private long parkedBytes;
@@ -53,9 +63,11 @@ final class WriteQueue<R> {
     private long term;
 
     /**
-     * @param answer takes the raft id of a proposer's node and replies for it
-     * @param lastIndex of the leader's log
-     * @param leads whether this node leads in a term; it may not any more, and {@link #lose} is still to come
+     * Creates an empty queue.
+     *
+     * @param answer sends replies to the node with this raft id
+     * @param lastIndex the last index of the leader's log
+     * @param leads whether this node leads in a term; may turn false before {@link #lose} is called
      */
     WriteQueue(
             ProposalIntake intake,
@@ -70,7 +82,7 @@ final class WriteQueue<R> {
         this.appliedIndex = appliedIndex;
     }
 
-    /** Passes proposals on to {@link ProposalIntake#accept}; the replies on what has to wait come later. */
+    /** Passes proposals on to {@link ProposalIntake#accept}. Those that have to wait get their replies later. */
     Frame.@Nullable ProposalReplies accept(long from, Frame.Proposals frame, long currentTerm, long nowMillis) {
         if (lock == null && queue.isEmpty() || frame.term() != currentTerm) {
             return intake.accept(frame, currentTerm);
@@ -79,7 +91,11 @@ final class WriteQueue<R> {
         return intake.known(frame, currentTerm);
     }
 
-    /** @param wanted of the term in which this node leads */
+    /**
+     * Queues a request for the write lock.
+     *
+     * @param wanted a lock of the term in which this node leads
+     */
     void request(QueuedWriteLock<R> wanted) {
         term = wanted.term();
         queue.add(new LockRequest<>(wanted));
@@ -87,7 +103,7 @@ final class WriteQueue<R> {
         serve();
     }
 
-    /** How many writes, and transactions that want to write. */
+    /** Returns how many writes and transactions wait for the lock. */
     int waiting() {
         int waiting = lock != null && !lock.isGranted() ? 1 : 0;
         for (Waiter<R> one : queue) {
@@ -100,7 +116,7 @@ final class WriteQueue<R> {
         return waiting;
     }
 
-    /** Whether its holder may append now. */
+    /** Whether this lock is still held, so that its holder may append now. */
     boolean isHeld(QueuedWriteLock<R> asked) {
         return asked == lock && !asked.isOver() && leads.test(asked.term());
     }
@@ -117,8 +133,8 @@ final class WriteQueue<R> {
     }
 
     /**
-     * Its holder has appended all it wanted. Applying that may take minutes, and who waits here meanwhile can be told
-     * that nothing was done, but nobody behind it in the log.
+     * Releases the lock once its holder's last entry is applied. That may take minutes. A write that times out here
+     * meanwhile can be told that nothing was done, which is impossible once it is in the log.
      */
     void releaseOnceApplied(QueuedWriteLock<R> released) {
         released.end();
@@ -158,7 +174,7 @@ final class WriteQueue<R> {
         }
     }
 
-    /** This node does not lead the term any more. What is parked is proposed again by its origin. */
+    /** Empties the queue, because this node no longer leads the term. The origins propose the parked commands again. */
     void lose() {
         if (lock != null) {
             fail(lock);

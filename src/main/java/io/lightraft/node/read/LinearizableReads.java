@@ -17,10 +17,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizable read points (thesis §6.4). One round is under way at a time; a read joins only the round that starts
- * after it arrived. A question that gets no answer is asked again under another name, because an acknowledgement of an
- * earlier question proves nothing for a later one (etcd #20418); an answer to any of the round's questions will do, as all
- * were asked after its reads arrived. Owned by the raft loop.
+ * Gets read points for linearizable reads (thesis §6.4). One round runs at a time, and a read only joins a round that
+ * starts after it arrived. Owned by the raft loop.
+ *
+ * <p>A ReadIndex request that gets no answer is repeated with a new context, because an acknowledgement of an earlier
+ * request proves nothing for a later one (etcd #20418). An answer to any of a round's requests will do, as all were
+ * sent after its reads arrived.
  */
 public final class LinearizableReads {
 
@@ -62,8 +64,10 @@ public final class LinearizableReads {
     }
 
     /**
-     * @param firstRetryTicks after so many without an answer the leader is asked again
-     * @param askLeader puts a question of this name to the core
+     * Creates an instance with no reads waiting.
+     *
+     * @param firstRetryTicks the ticks without an answer before the leader is first asked again
+     * @param askLeader passes a ReadIndex request with this context to the core
      */
     public LinearizableReads(
             UUID incarnation,
@@ -82,7 +86,7 @@ public final class LinearizableReads {
         waiting.add(new Waiter(future, deadlineMillis));
     }
 
-    /** Begins a round for all that wait, unless one is under way. */
+    /** Starts a round for all waiting reads, unless one is running. */
     public void flush() {
         if (round == null && !waiting.isEmpty()) {
             round = new Round(new ArrayList<>(waiting));
@@ -91,7 +95,10 @@ public final class LinearizableReads {
         }
     }
 
-    /** The leader confirmed a round: everything committed before it began is at most at this index. */
+    /**
+     * Ends the round that the leader has confirmed. All entries committed before it began are at or below {@code
+     * index}.
+     */
     public void confirmed(String context, long index) {
         if (round == null || !round.contexts.contains(context)) {
             return;
@@ -111,7 +118,7 @@ public final class LinearizableReads {
         }
     }
 
-    /** The round's question may be lost, or have gone to a leader that is none any more. */
+    /** Repeats the round's request, which may be lost or may have gone to a former leader. */
     public void askAnew() {
         if (round != null) {
             round.contexts.clear();
@@ -137,7 +144,7 @@ public final class LinearizableReads {
         expireBehind(nowMillis);
     }
 
-    /** Refuses what needs more of the log than is applied here, whatever its deadline. */
+    /** Refuses the reads that wait for this node to apply more of the log, whatever their deadlines. */
     public void refuseBehind() {
         expireBehind(NO_DEADLINE - 1);
     }
@@ -150,7 +157,7 @@ public final class LinearizableReads {
                         + ")");
     }
 
-    /** Whether nobody waits for an answer. Who waits without a deadline is this node itself, for as long as it takes. */
+    /** Whether no client waits for an answer. Waiters without a deadline are this node's own, and don't count. */
     public boolean isIdle() {
         return Stream.of(waiting, round == null ? List.<Waiter>of() : round.readers, untilApplied)
                 .flatMap(Collection::stream)
@@ -171,7 +178,7 @@ public final class LinearizableReads {
     private void ask(Round asked) {
         String context = incarnation + "/" + ++questionCount;
         asked.contexts.add(context);
-        // Each further question waits twice as long, so that a slow network is not flooded.
+        // Each retry waits twice as long, so that a slow network is not flooded.
         asked.retryAfterTicks = firstRetryTicks << Math.min(asked.contexts.size() - 1, MAX_DOUBLINGS);
         ticks = 0;
         askLeader.accept(context);

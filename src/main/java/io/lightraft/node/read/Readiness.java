@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether a node's view of its cluster is up to date. The proof is a read point that it has reached, asked for under
- * the present leader. After a pause of the process the cluster may have another leader, whatever this node believes, and
- * what waits in its queues may be old: then only a round that begins later proves anything. Owned by the raft loop.
+ * Decides whether a node's view of its cluster is up to date. The proof is that it has reached a read point requested
+ * under the current leader. After a pause of the process, the cluster may have another leader and queued messages may
+ * be stale. Then only a round that starts after the pause counts as proof. Owned by the raft loop.
  */
 public final class Readiness {
 
@@ -20,15 +20,17 @@ public final class Readiness {
     private @Nullable Long doubtedSinceMillis;
 
     /**
-     * @param pauseMillis a gap of more between two turns of the loop is a pause
-     * @param askForReadPoint completes the future at a read point of a round that begins later
+     * Creates the readiness check of one node.
+     *
+     * @param pauseMillis a longer gap between two turns of the loop counts as a pause
+     * @param askForReadPoint completes the future at the read point of a round that starts after the call
      */
     public Readiness(long pauseMillis, Consumer<CompletableFuture<Long>> askForReadPoint) {
         this.pauseMillis = pauseMillis;
         this.askForReadPoint = askForReadPoint;
     }
 
-    /** So much time has passed until now, with nothing done in it. */
+    /** Records the time since the loop's last turn. After a pause, the node needs a new proof. */
     public void passed(long idleMillis, long nowMillis) {
         if (idleMillis <= pauseMillis) {
             return;
@@ -39,7 +41,10 @@ public final class Readiness {
         awaitProof();
     }
 
-    /** There is a new leader, or none. A proof that is being waited for is asked for again by whoever keeps the rounds. */
+    /**
+     * Requires a new proof, because there is a new leader or none. {@link LinearizableReads} repeats a pending request
+     * itself.
+     */
     public void leaderChanged(boolean known) {
         leaderKnown = known;
         proven = false;
@@ -57,7 +62,7 @@ public final class Readiness {
         return everProven;
     }
 
-    /** The last moment before a pause, until it is known what was missed; else null. */
+    /** Returns the last moment before a pause, as long as the node has not caught up since; else null. */
     @Nullable
     public Long doubtedSinceMillis() {
         return doubtedSinceMillis;

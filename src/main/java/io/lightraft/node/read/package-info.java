@@ -2,11 +2,11 @@
  * Linearizable reads (thesis §6.4): how far a node must have applied before it may answer. Owned by the raft loop.
  *
  * <ul>
- * <li><b>A read point stays open under several names.</b> When a ReadIndex question gets no answer it is put
- *     again under a new name, and an answer to any of them will do, since all were asked after the reads arrived.
- *     With only the newest name valid, a network slower than the retry would never answer.
- * <li><b>A node is ready when a read point of its own was reached under the present leader</b>: that is the
- *     proof of having caught up, where comparing commit indexes only compares what it has heard of.
+ * <li><b>A round accepts the answer to any of its requests.</b> A ReadIndex request that gets no answer is repeated
+ *     with a new context. Any answer will do, since all requests were sent after the reads arrived. If only the newest
+ *     context counted, a network slower than the retry interval would never complete a read.
+ * <li><b>A node is ready when it has reached a read point of its own under the current leader.</b> That proves it has
+ *     caught up. Comparing commit indexes would only cover the entries that it has heard of.
  * </ul>
  */
 @NullMarked

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  *   follower has 150                 needs 151 to 160
  * </pre>
  *
- * If the log were compacted to 120 meanwhile, the follower would need another snapshot, and then another. So all behind
- * 100 stays, and later all behind what the follower has acknowledged. It has caught up when one of these rounds takes no
- * longer than a heartbeat (Raft thesis, §4.2.1). Nothing is kept for a follower that has been silent for long.
+ * If the log were compacted to 120 meanwhile, the follower would need another snapshot, and then another. So the log
+ * keeps all entries after 100, and later all after the last one that the follower has acknowledged. It has caught up
+ * when one of these rounds takes no longer than a heartbeat (Raft thesis, §4.2.1). Nothing is kept for a follower that
+ * has been silent for long.
  *
  * <p>Owned by the raft loop.
  */
@@ -30,7 +31,7 @@ public final class FollowerCatchUp {
         /** Sends the message and the snapshot's file, and then tells the core whether they arrived. */
         void sendSnapshot(Message.InstallSnapshot message);
 
-        /** Lets the log keep all entries behind this index; {@link Long#MAX_VALUE} for no such limit. */
+        /** Keeps all entries after this index in the log. {@link Long#MAX_VALUE} lifts the limit. */
         default void keepLogBehind(long index) {}
     }
 
@@ -42,7 +43,7 @@ public final class FollowerCatchUp {
 
         private final long snapshotIndex;
         private long keptIndex;
-        /** It has the whole snapshot, and nobody has doubted that yet. */
+        /** Whether the follower has received the whole snapshot, and the core has not asked for another one since. */
         private boolean delivered;
 
         private long roundGoal = raft.lastIndex();
@@ -54,7 +55,11 @@ public final class FollowerCatchUp {
             keptIndex = snapshotIndex;
         }
 
-        /** @param peer null when it is no longer a member, or this node does not lead */
+        /**
+         * Counts a tick, and returns whether the log no longer needs to keep entries for this follower.
+         *
+         * @param peer null when it is no longer a member, or this node does not lead
+         */
         boolean isOver(@Nullable PeerStatus peer) {
             if (peer == null) {
                 return true;
@@ -90,8 +95,9 @@ public final class FollowerCatchUp {
     }
 
     /**
-     * Sends a snapshot to a follower, which begins to catch up. What it refused before it had the last one may arrive late,
-     * from a slow disk, and make the core ask for another: so the first time it is only asked again what it has.
+     * Sends a snapshot to a follower, which begins to catch up. A slow disk may delay the follower's rejections from
+     * before the last snapshot, and they make the core ask for another one. So the first request after a delivery only
+     * probes the follower again.
      */
     public void send(Message.InstallSnapshot message) {
         CatchUp last = followers.get(message.to());
@@ -105,7 +111,7 @@ public final class FollowerCatchUp {
         effects.sendSnapshot(message);
     }
 
-    /** The end of {@link Effects#sendSnapshot}. */
+    /** Called when {@link Effects#sendSnapshot} has finished. */
     public void sent(long to, boolean delivered) {
         CatchUp follower = followers.get(to);
         if (follower != null) {

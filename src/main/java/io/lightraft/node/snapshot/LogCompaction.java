@@ -15,12 +15,14 @@ import java.util.function.LongSupplier;
  */
 public final class LogCompaction {
 
-    /** To bring the state to disk takes time. If it fails, it is tried again after so many entries, at the latest. */
+    /**
+     * The most entries between two attempts to compact. Attempts are spaced out, because syncing the state takes time.
+     */
     private static final long MAX_ENTRIES_PER_TRY = 100;
 
     private static final long BYTES_PER_MARK = 1 << 20;
 
-    /** The commands up to {@code index} had {@code bytes} in all since the start. */
+    /** The total size of the commands applied from startup up to {@code index}. */
     private record Mark(long index, long bytes) {}
 
     private final LogRetention retention;
@@ -33,18 +35,20 @@ public final class LogCompaction {
     private final AtomicLong appliedBytes = new AtomicLong();
     private long nextTryIndex;
 
-    /** Entries up to here go as soon as they can; 0 for none. */
+    /** Entries up to this index are compacted as soon as possible; 0 for none. */
     private long unwantedUpTo;
 
     private final NavigableSet<Long> dropped = new ConcurrentSkipListSet<>();
 
-    /** Entries behind it are kept for the backup. */
+    /** Entries after this index are kept for the backup. */
     private volatile long savedIndex = Long.MAX_VALUE;
 
     /**
-     * @param compactedIndex the log begins behind it
-     * @param pinnedIndex entries behind it are kept for followers that catch up from a snapshot; {@link Long#MAX_VALUE}
-     *     when there are none
+     * Starts from the log's current compaction point.
+     *
+     * @param compactedIndex the index after which the log begins
+     * @param pinnedIndex entries after this index are kept for followers that catch up from a snapshot; {@link
+     *     Long#MAX_VALUE} when there are none
      * @param compactLog asks the storage worker to delete the entries up to an index
      */
     public LogCompaction(
@@ -69,7 +73,7 @@ public final class LogCompaction {
         }
     }
 
-    /** A snapshot was installed, and the log begins behind it. */
+    /** Records that a snapshot was installed, and the log now begins after it. */
     public void restarted(long snapshotIndex) {
         appliedIndex = snapshotIndex;
         compactedIndex = snapshotIndex;
@@ -78,35 +82,38 @@ public final class LogCompaction {
     }
 
     /**
-     * Whoever lacks this entry must get a snapshot, and not the entry: no node could apply it. Goes on trying in {@link
-     * #compactIfDue}.
+     * Marks an entry that no node could apply, so that {@link #compactIfDue} removes it as soon as it can. A follower
+     * that lacks the entry must get a snapshot instead.
      */
     public void drop(long index) {
         unwantedUpTo = index;
         dropped.add(index);
     }
 
-    /** See {@link #drop}: the first such entry of this run, from an index on; {@link Long#MAX_VALUE} for none. Any thread. */
+    /**
+     * Returns the first entry at or after {@code index} that was {@linkplain #drop dropped} since startup, or {@link
+     * Long#MAX_VALUE} if there is none. Thread-safe.
+     */
     public long droppedFrom(long index) {
         Long next = dropped.ceiling(index);
         return next == null ? Long.MAX_VALUE : next;
     }
 
     /**
-     * Any thread.
+     * Keeps the entries that the backup does not have yet. Thread-safe.
      *
-     * @param index entries behind it are kept until the backup has them; {@link Long#MAX_VALUE} for none
+     * @param index the last entry that the backup has; {@link Long#MAX_VALUE} to keep none
      */
     public void keepUnsaved(long index) {
         savedIndex = index;
     }
 
-    /** All commands that were applied since the start. Any thread. */
+    /** Returns the total size of the commands applied since startup. Thread-safe. */
     public long appliedBytes() {
         return appliedBytes.get();
     }
 
-    /** Called between batches. */
+    /** Compacts the log if it has grown too long, or holds a dropped entry. Called between batches. */
     public void compactIfDue() {
         if (unwantedUpTo > compactedIndex) {
             compact(unwantedUpTo);

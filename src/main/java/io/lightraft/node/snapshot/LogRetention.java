@@ -1,15 +1,15 @@
 package io.lightraft.node.snapshot;
 
 /**
- * How much of the log is kept behind the last applied entry, so that a lagging follower can catch up without a snapshot.
- * The log is compacted when it is half as long again.
+ * How much of the applied log is kept, so that a lagging follower can catch up without a snapshot. The log is compacted
+ * when it reaches 1.5 times this size.
  *
- * @param entries kept at most
- * @param bytes of commands kept at most
- * @param pinnedEntries kept at most for a follower that was sent a snapshot and catches up: minutes of full load
- * @param pinnedBytes of commands kept at most for it. A follower that needs more is slower than the writes, and would
- *     never catch up
- * @param unsavedBytes of commands kept at most for a backup whose place is away
+ * @param entries the most entries kept
+ * @param bytes the most bytes of commands kept
+ * @param pinnedEntries the most entries kept for a follower that catches up after a snapshot: minutes of full load
+ * @param pinnedBytes the most bytes of commands kept for such a follower. One that needs more is slower than the
+ *     writes, and would never catch up
+ * @param unsavedBytes the most bytes of commands kept for a backup whose destination is unreachable
  */
 public record LogRetention(long entries, long bytes, long pinnedEntries, long pinnedBytes, long unsavedBytes) {
 

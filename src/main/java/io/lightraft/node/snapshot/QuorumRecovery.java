@@ -26,8 +26,8 @@ import java.util.UUID;
  * the node's data meanwhile.
  *
  * <p>All entries of the node's log count as committed, whether or not the node knew that they are. The result is a
- * snapshot behind the last of them, in a term that no lost node can have reached. It is installed like any other
- * snapshot (see {@link SnapshotInstaller}), so a crash leaves the old data or the new.
+ * snapshot at the index after the last of them, in a term that no lost node can have reached. It is installed like any
+ * other snapshot (see {@link SnapshotInstaller}), so a crash leaves the old data or the new.
  */
 public final class QuorumRecovery {
 
@@ -62,7 +62,7 @@ public final class QuorumRecovery {
             UUID lineage) {}
 
     /**
-     * First finishes an installation that a crash has interrupted, as every start does.
+     * Prepares a recovery. Like every start, it first finishes a snapshot installation that a crash has interrupted.
      *
      * @param log opened by {@link DurableLog#openOffline}
      * @param machine the same object as {@code state}
@@ -91,7 +91,7 @@ public final class QuorumRecovery {
         return alone;
     }
 
-    /** Changes nothing. */
+    /** Works out what a recovery would do, without changing anything. */
     public Plan plan(Member self, UUID lineage) {
         StateMachine.AppliedEntry applied = machine.applied();
         long last = log.lastIndex();
@@ -105,18 +105,18 @@ public final class QuorumRecovery {
                 lineage);
     }
 
-    /** The state with which a node goes on alone behind an entry. */
+    /** Returns the index, term and members with which a node continues alone after the entry at {@code lastIndex}. */
     public static StateMachine.AppliedEntry alone(long lastIndex, long term, Member self) {
         return new StateMachine.AppliedEntry(
                 lastIndex + 1, term + TERMS_AHEAD, ConfState.ofVoters(List.of(self.raftId())), List.of(self));
     }
 
     /**
-     * Makes a state that was restored elsewhere that of a node without data.
+     * Installs a restored database on a node without data.
      *
-     * @param state the node's, which is empty
-     * @param restored is moved
-     * @param first index, term and members in it
+     * @param state the node's state, which is empty
+     * @param restored the restored file, which is moved
+     * @param first the index, term and members in that file
      */
     public static <S extends StateFile & StateMachine<?>> void install(
             SnapshotFiles files, DurableLog log, S state, Path restored, StateMachine.AppliedEntry first)
@@ -127,6 +127,8 @@ public final class QuorumRecovery {
     }
 
     /**
+     * Carries out the recovery.
+     *
      * @throws IOException when it failed before anything was changed
      * @throws UncheckedIOException when it failed later; the next start finishes it
      */

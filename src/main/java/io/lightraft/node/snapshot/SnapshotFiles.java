@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *   received-INDEX-TERM    a snapshot that a leader has sent
  *   installing             marker: names the received snapshot that is being installed, see SnapshotInstaller
  *   admission              the log index below which this node may not vote, see ClusterBootstrap
- *   attempt, given-up, machine    entries that this node did not get through, see node.poison.AttemptFiles
+ *   attempt, given-up, machine    entries that this node could not apply, see node.poison.AttemptFiles
  * </pre>
  */
 public final class SnapshotFiles implements SnapshotStore {
@@ -36,7 +36,7 @@ public final class SnapshotFiles implements SnapshotStore {
     public static final String GIVEN_UP = "given-up";
     public static final String MACHINE = "machine";
 
-    /** What is there for good; all else is a snapshot. */
+    /** The files that are kept at startup. All others are snapshots. */
     private static final Set<String> KEPT = Set.of(MARKER, MIN_INDEX_TO_VOTE, ATTEMPT, GIVEN_UP, MACHINE);
 
     private static final String UNFINISHED = ".part";
@@ -84,7 +84,10 @@ public final class SnapshotFiles implements SnapshotStore {
         return directory.resolve(RECEIVED + "-" + index + "-" + term);
     }
 
-    /** Has a new file written. Unless that {@link #complete}s it, nothing is left of it: it may have filled the disk. */
+    /**
+     * Lets {@code writing} write a temporary file. Unless it calls {@link #complete}, the file is deleted: it may have
+     * filled the disk.
+     */
     public <T> T write(String name, SnapshotWriter<T> writing) throws IOException {
         Path unfinished = directory.resolve(name + UNFINISHED);
         try {
@@ -108,7 +111,7 @@ public final class SnapshotFiles implements SnapshotStore {
         sync(directory, StandardOpenOption.READ);
     }
 
-    /** Renames a file that is not needed any more; the next start deletes what is left of these. */
+    /** Renames a file that is no longer needed. If it is left behind, the next start deletes it. */
     Path setAside(Path file) throws IOException {
         Path aside = directory.resolve("unused-" + UUID.randomUUID());
         return Files.exists(file) ? Files.move(file, aside) : aside;
@@ -128,7 +131,7 @@ public final class SnapshotFiles implements SnapshotStore {
         Files.deleteIfExists(directory.resolve(MIN_INDEX_TO_VOTE));
     }
 
-    /** 0 when none was saved. */
+    /** Returns the index that this node's log must reach before it may vote, or 0 if none was saved. */
     public long leastIndexToVote() {
         Path file = directory.resolve(MIN_INDEX_TO_VOTE);
         try {
@@ -144,9 +147,9 @@ public final class SnapshotFiles implements SnapshotStore {
     }
 
     /**
-     * Writes a small file, which is on disk when it returns.
+     * Writes a small file, which is on disk when this returns.
      *
-     * @param text begins with the version of its format
+     * @param text the content, starting with the version of its format
      */
     public void write(String name, String text) throws IOException {
         Path unfinished = directory.resolve(name + UNFINISHED);

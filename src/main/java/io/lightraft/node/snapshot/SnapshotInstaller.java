@@ -25,12 +25,12 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   1. write the marker           crash before: nothing has happened
  *   2. replace the state's file   crash before: the next start does 2, 3 and 4
- *   3. restart the log behind it  crash before: the next start does 3 and 4
+ *   3. restart the log after it   crash before: the next start does 3 and 4
  *   4. delete the marker          crash before: the next start does 4
  * </pre>
  *
- * The next start may always go on, as a snapshot holds only what is committed. If the snapshot's file is gone before
- * step 2, the old state and log are still whole, and the leader sends another snapshot.
+ * The next start can always finish the installation, as a snapshot holds only what is committed. If the snapshot's file
+ * is gone before step 2, the old state and log are still whole, and the leader sends another snapshot.
  */
 public final class SnapshotInstaller {
 
@@ -39,14 +39,14 @@ public final class SnapshotInstaller {
     /** Replaces the whole state. */
     public interface Replacement {
 
-        /** @return the new state's index, term and members */
+        /** Replaces the state, and returns the new state's index, term and members. */
         StateMachine.AppliedEntry run() throws IOException;
     }
 
     /** Pauses applying while the state is replaced. */
     public interface ApplyPause {
 
-        /** Finishes what is being applied, runs the replacement, and goes on applying behind the new state's index. */
+        /** Finishes the current batch, runs the replacement, and resumes applying after the new state's index. */
         void replaceState(Replacement replacement) throws IOException, InterruptedException;
     }
 
@@ -58,8 +58,10 @@ public final class SnapshotInstaller {
     private final ApplyPause applyPause;
 
     /**
+     * Creates the installer of one node.
+     *
      * @param stateMachine the same state as {@code stateFile}
-     * @param firstMembers of a cluster that begins here
+     * @param firstMembers the members, if this node starts a new cluster
      */
     public SnapshotInstaller(
             SnapshotStore files,
@@ -160,7 +162,10 @@ public final class SnapshotInstaller {
         }
     }
 
-    /** See {@link ClusterBootstrap}. On disk when it returns. */
+    /**
+     * Saves the index that this node's log must reach before it may vote; on disk when this returns. See {@link
+     * ClusterBootstrap}.
+     */
     public void saveLeastIndexToVote(long index) {
         try {
             files.saveLeastIndexToVote(index);

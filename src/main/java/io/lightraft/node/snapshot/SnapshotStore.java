@@ -18,7 +18,7 @@ public interface SnapshotStore {
 
     boolean has(Path file);
 
-    /** Syncs a written file and gives it its name. */
+    /** Syncs a written file, and renames it to its final name. */
     void complete(Path unfinished, Path file) throws IOException;
 
     void delete(Path file) throws IOException;
@@ -30,12 +30,15 @@ public interface SnapshotStore {
 
     void deleteMarker() throws IOException;
 
-    /** This snapshot was installed. */
+    /** Records that the snapshot at this index was installed. */
     void installed(long index);
 
     /** Whether this snapshot, or a newer one, was installed since the start. */
     boolean isInstalled(long index);
 
-    /** Keeps the index from which on this node may vote, on disk when it returns. See {@code ClusterBootstrap}. */
+    /**
+     * Saves the index that this node's log must reach before it may vote; on disk when this returns. See {@code
+     * ClusterBootstrap}.
+     */
     void saveLeastIndexToVote(long index) throws IOException;
 }

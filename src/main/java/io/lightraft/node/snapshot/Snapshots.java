@@ -40,22 +40,25 @@ public final class Snapshots implements AutoCloseable {
     /** The core sends a snapshot within this time after it has asked for one. */
     private static final long UNSENT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Before a failed transfer is reported. Else a follower with a full disk would keep this node busy. */
+    /**
+     * The delay before a failed transfer is reported. Without it, a follower with a full disk would keep this node
+     * busy.
+     */
     private static final long RETRY_MILLIS = 500;
 
-    /** Told by the threads of this class. */
+    /** Receives the outcome of background work. Called on the threads of {@link Snapshots}. */
     public interface Listener {
 
-        /** The core can send a snapshot now. */
+        /** Called when a snapshot is ready for the core to send. */
         default void snapshotMade() {}
 
-        /** The end of each {@link #send}. */
+        /** Called when a {@link #send} has finished. */
         default void snapshotSent(long to, boolean delivered) {}
 
-        /** The end of a {@link #replaceState}. */
+        /** Called when a {@link #replaceState} has succeeded. */
         default void stateReplaced() {}
 
-        /** The state may be half replaced: the node can't go on. */
+        /** Called when a {@link #replaceState} has failed. The state may be half replaced, so the node can't go on. */
         default void replacementFailed(Throwable fault) {}
     }
 
@@ -77,14 +80,18 @@ public final class Snapshots implements AutoCloseable {
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private volatile Listener listener = new Listener() {};
 
-    /** The snapshots that are being sent, each as often as it is. Guarded by this, as all that follows. */
+    /** The snapshots being sent, one element per transfer. This and the following fields are guarded by this. */
     private final List<SnapshotFile> transfers = new ArrayList<>();
 
     private @Nullable SnapshotFile newest;
     private boolean making;
     private long madeAtNanos = System.nanoTime() - UNSENT_NANOS;
 
-    /** @param sender closed by its owner */
+    /**
+     * Creates the snapshot threads of one node.
+     *
+     * @param sender must be closed by its owner
+     */
     public Snapshots(SnapshotFiles files, StateFile state, DurableLog log, SnapshotSender sender, int nodeId) {
         this.files = files;
         this.state = state;
@@ -131,7 +138,7 @@ public final class Snapshots implements AutoCloseable {
         });
     }
 
-    /** Null when it failed: the follower's next answer makes the core ask again. */
+    /** Makes a snapshot, or returns null if that fails. The follower's next response then makes the core ask again. */
     private @Nullable SnapshotMetadata tryMake() {
         String what = "can't make a snapshot";
         try {
@@ -168,7 +175,10 @@ public final class Snapshots implements AutoCloseable {
         return made.metadata();
     }
 
-    /** Called by the thread that makes snapshots only. */
+    /**
+     * Offers a new snapshot to the core, or none, and deletes the previous one if it is unused. Called only on the
+     * snapshot thread.
+     */
     private void setNewest(@Nullable SnapshotFile made) {
         SnapshotFile before;
         synchronized (this) {
@@ -181,7 +191,7 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    /** Stops offering the newest snapshot if it is one of these. */
+    /** Stops offering the newest snapshot if it is {@code unusable}. */
     private void withdraw(Predicate<SnapshotFile> unusable) {
         submit(maker, () -> {
             SnapshotFile made;
@@ -292,9 +302,9 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /**
-     * The log must keep all entries behind this index, for followers that are given a snapshot: that of the oldest
-     * snapshot that is being sent or soon will be; 0 while one is made, as its index is not known yet; {@link
-     * Long#MAX_VALUE} when there is none.
+     * Returns the index of the oldest snapshot that is being sent or soon will be. The log must keep all entries after
+     * it, for the followers that get it. Returns 0 while a snapshot is being made, as its index is not known yet, and
+     * {@link Long#MAX_VALUE} if there is none.
      */
     public synchronized long oldestInUse() {
         if (making) {
@@ -307,7 +317,7 @@ public final class Snapshots implements AutoCloseable {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** The log was compacted up to this index. Deletes older snapshots, as the entries that follow them are gone. */
+    /** Deletes the snapshots older than the log's new compaction point, as the entries that follow them are gone. */
     public void logCompacted(long index) {
         withdraw(made -> made.metadata().index() < index);
         submit(maker, () -> {
@@ -319,7 +329,7 @@ public final class Snapshots implements AutoCloseable {
         });
     }
 
-    /** Keeps the file of the snapshot of this index until {@link #release}; null when there is none. */
+    /** Returns the snapshot at this index, and keeps its file until {@link #release}. Null if there is none. */
     private synchronized @Nullable SnapshotFile acquire(long index) {
         SnapshotFile found = Stream.concat(Stream.ofNullable(newest), transfers.stream())
                 .filter(made -> made.metadata().index() == index)
@@ -338,7 +348,10 @@ public final class Snapshots implements AutoCloseable {
         deleteIfUnused(made);
     }
 
-    /** To delete a large file takes long, and {@link #wanted} must not wait. A new one may have its name meanwhile. */
+    /**
+     * Deletes a snapshot's file unless it is in use. Deleting a large file is slow and {@link #wanted} must not wait,
+     * so that happens outside the lock. The file is renamed first, as a new snapshot may take its name meanwhile.
+     */
     private void deleteIfUnused(SnapshotFile made) {
         try {
             Path unused;
@@ -354,7 +367,7 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    /** Logs a failure that repeats itself once, until its reason changes. */
+    /** Logs a repeated failure only once, until its reason changes. */
     private void warnOnce(String what, Throwable e) {
         String reason = String.valueOf(e.getMessage());
         if (!reason.equals(failures.put(what, reason))) {

@@ -27,7 +27,7 @@ public record ConfState(
         return List.copyOf(new TreeSet<>(ids));
     }
 
-    /** All ids: voters of both halves, and learners. */
+    /** Returns the ids of all members: the incoming and outgoing voters, and the learners. */
     public SortedSet<Long> members() {
         SortedSet<Long> members = new TreeSet<>(voters);
         members.addAll(votersOutgoing);

@@ -2,9 +2,9 @@ package io.lightraft.raft.api;
 
 /** What an entry of the log carries. */
 public enum EntryType {
-    /** A command of the state machine, or nothing: the first entry that a new leader appends (Raft §8). */
+    /** A command for the state machine, or the empty entry that a new leader appends first (Raft §8). */
     NORMAL(0),
-    /** A membership change of one server (kept for the oracle's sake; new clusters write {@link #CONF_CHANGE_V2}). */
+    /** A membership change of one server. Kept for etcd's test files; new clusters write {@link #CONF_CHANGE_V2}. */
     CONF_CHANGE(1),
     /** A membership change, possibly of several servers through a joint configuration (Raft §6). */
     CONF_CHANGE_V2(2);
@@ -20,7 +20,11 @@ public enum EntryType {
         return number;
     }
 
-    /** @throws IllegalArgumentException when no type has this number */
+    /**
+     * Returns the type with this number.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
     public static EntryType of(int number) {
         return switch (number) {
             case 0 -> NORMAL;

@@ -1,7 +1,8 @@
 package io.lightraft.raft.api;
 
 /**
- * What must be on disk before a promise leaves the node (Raft, figure 2: "persistent state on all servers").
+ * The state that must be on disk before the node sends a vote or an acknowledgement (Raft, figure 2: "persistent state
+ * on all servers").
  *
  * @param vote the candidate that got this node's vote in {@code term}, 0 when it has not voted
  * @param commit the highest index known to be committed; losing it costs time, never safety

@@ -20,34 +20,44 @@ public sealed interface Message {
 
     long term();
 
-    /** Raft §5.3. {@code prevLogTerm} is the term of the entry at {@code prevLogIndex}. */
+    /**
+     * The leader replicates entries (Raft §5.3). {@code prevLogTerm} is the term of the entry at {@code prevLogIndex}.
+     */
     record AppendEntries(
             long from, long to, long term, long prevLogTerm, long prevLogIndex, List<Entry> entries, long commit)
             implements Message {}
 
     /**
-     * @param index the highest index that is now known to match; on a rejection the refused {@code prevLogIndex}
-     * @param hint on a rejection the highest index at which follower and leader may still agree, else 0
-     * @param hintTerm on a rejection the term of the follower's entry at {@code hint}, else 0
+     * A follower accepts or rejects an {@link AppendEntries}.
+     *
+     * @param index the highest index that is now known to match; on a rejection, the rejected {@code prevLogIndex}
+     * @param hint on a rejection, the highest index at which follower and leader may still agree; else 0
+     * @param hintTerm on a rejection, the term of the follower's entry at {@code hint}; else 0
      */
     record AppendEntriesResponse(long from, long to, long term, long index, boolean reject, long hint, long hintTerm)
             implements Message {}
 
-    /** {@code commit} never exceeds what is known to match; {@code context} names a ReadIndex round or is empty. */
+    /**
+     * The leader shows that it is alive. {@code commit} never exceeds the follower's match index. {@code context} names
+     * a ReadIndex round, or is empty.
+     */
     record Heartbeat(long from, long to, long term, long commit, String context) implements Message {}
 
     record HeartbeatResponse(long from, long to, long term, String context) implements Message {}
 
-    /** {@code transfer}: the election was asked for by the leader, so stickiness does not apply (thesis §4.2.3). */
+    /**
+     * A candidate asks for a vote. {@code transfer} means that the leader asked for this election, so leader stickiness
+     * does not apply (thesis §4.2.3).
+     */
     record RequestVote(long from, long to, long term, long lastLogTerm, long lastLogIndex, boolean transfer)
             implements Message {}
 
     record RequestVoteResponse(long from, long to, long term, boolean reject) implements Message {}
 
-    /** Thesis §9.6. {@code term} is the term that the sender would campaign in. */
+    /** Asks whether the sender would get a vote (thesis §9.6). {@code term} is the term that it would campaign in. */
     record RequestPreVote(long from, long to, long term, long lastLogTerm, long lastLogIndex) implements Message {}
 
-    /** A grant carries the asked-for term, a rejection the voter's own. */
+    /** The answer to a {@link RequestPreVote}. A grant carries the requested term, a rejection the voter's own term. */
     record RequestPreVoteResponse(long from, long to, long term, boolean reject) implements Message {}
 
     record InstallSnapshot(long from, long to, long term, Snapshot snapshot) implements Message {}
@@ -60,20 +70,23 @@ public sealed interface Message {
     /** The leader tells the target of a transfer to campaign at once (thesis §3.10). */
     record TimeoutNow(long from, long to, long term) implements Message {}
 
-    /** The entry with this index and term is committed, whatever the term is now. {@code term} is 0. */
+    /**
+     * Announces that the entry at {@code index} with term {@code logTerm} is committed. This holds in any term, so
+     * {@code term} is 0.
+     */
     record Committed(long from, long to, long term, long logTerm, long index) implements Message {}
 
-    /** A follower asks the leader to make {@code transferee} the next one. */
+    /** A follower asks the leader to make {@code transferee} the next leader. */
     record TransferLeadership(long from, long to, long term, long transferee) implements Message {}
 
     /** A follower passes on a proposal; entries have no term and index yet. */
     record Propose(long from, long to, long term, List<Entry> entries) implements Message {}
 
     /**
-     * To the storage worker: write these, in the order of arrival, and send {@code responses} (to peers, and to this
-     * core itself) when they are durable.
+     * Asks the storage worker to write, in the order of arrival. When the write is durable, the worker sends {@code
+     * responses}, to peers and to this core itself.
      *
-     * @param hardState what to write of it; {@link HardState#EMPTY} when nothing changed
+     * @param hardState the hard state to write; {@link HardState#EMPTY} when nothing changed
      * @param snapshot the snapshot to install first; {@link Snapshot#EMPTY} when there is none
      */
     record StorageAppend(
@@ -86,14 +99,16 @@ public sealed interface Message {
             List<Message> responses)
             implements Message {}
 
-    /** From the storage worker: the log is durable up to this entry; ignored when it was overwritten meanwhile. */
+    /**
+     * The storage worker reports that the log is durable up to this entry. Ignored if the entry was overwritten since.
+     */
     record StorageAppendResponse(long from, long to, long term, long logTerm, long index, Snapshot snapshot)
             implements Message {}
 
-    /** To the apply worker: apply these in order, then send {@code responses}. */
+    /** Asks the apply worker to apply these entries in order, and then to send {@code responses}. */
     record StorageApply(long from, long to, long term, List<Entry> entries, List<Message> responses)
             implements Message {}
 
-    /** From the apply worker: these are applied. */
+    /** The apply worker reports that these entries are applied. */
     record StorageApplyResponse(long from, long to, long term, List<Entry> entries) implements Message {}
 }

@@ -8,13 +8,13 @@ package io.lightraft.raft.api;
  */
 public record ProposeResult(Outcome outcome, long term, long firstIndex) {
 
-    /** The fate of a proposal as far as this node can tell at once. Nothing of a dropped one is in any log. */
+    /** What this node can say about a proposal right away. A dropped proposal is in no log. */
     public enum Outcome {
-        /** This node leads and has it in its log. */
+        /** This node leads, and has appended the proposal to its log. */
         APPENDED,
-        /** A membership change that is not allowed just now; an empty entry was appended in its place. */
+        /** The membership change is not allowed right now. An empty entry was appended in its place. */
         CONF_CHANGE_REFUSED,
-        /** Sent on to the leader; it may get lost. */
+        /** The proposal was forwarded to the leader. It may get lost. */
         FORWARDED,
         /** No leader is known. */
         DROPPED_NO_LEADER,
@@ -26,7 +26,7 @@ public record ProposeResult(Outcome outcome, long term, long firstIndex) {
         DROPPED_LIMIT,
         /** This node leads, but was removed from the membership. */
         DROPPED_NOT_MEMBER,
-        /** This node leads, but its own removal stands in its log, and nothing may come behind it. */
+        /** This node leads, but its log contains its own removal, and no entry may follow that. */
         DROPPED_LEAVING
     }
 

@@ -4,14 +4,15 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The settings of one core. A node runs {@link #production}.
+ * The settings of one core. A node runs with {@link #production}.
  *
  * @param id this node's raft id, at least 1
- * @param electionTimeoutTicks a follower campaigns after this many ticks without a leader, or up to twice as many less one
- * @param heartbeatTicks a leader sends heartbeats every so many ticks; fewer than {@code electionTimeoutTicks}
- * @param appliedIndex what the state machine had applied when the core was started; it is not handed out again
+ * @param electionTimeoutTicks the minimum number of ticks without a leader before a follower campaigns; the maximum is
+ *     {@code 2 * electionTimeoutTicks - 1}
+ * @param heartbeatTicks the ticks between a leader's heartbeats; fewer than {@code electionTimeoutTicks}
+ * @param appliedIndex the last entry applied when the core was started; entries up to it are not handed out again
  * @param confState the membership as of {@code appliedIndex}
- * @param seed of the jitter of election timeouts; the same seed and inputs give the same outputs
+ * @param seed the seed for randomizing election timeouts; the same seed and inputs give the same outputs
  */
 public record RaftConfig(
         long id,
@@ -23,7 +24,7 @@ public record RaftConfig(
         Limits limits,
         Set<Feature> features) {
 
-    /** What can be switched on. Unless it says otherwise, etcd has it too. */
+    /** An optional behaviour of the core. Unless noted otherwise, etcd has it too. */
     public enum Feature {
 
         // In production:
@@ -39,14 +40,15 @@ public record RaftConfig(
         // In production, and not in etcd:
 
         /**
-         * A cluster can go on after every change of its members, wherever the change was interrupted. A leader appends
-         * nothing behind its own removal. A joint configuration is left also after a failed transfer. A node that is no
-         * voter tells candidates what is committed. A node accepts a snapshot that was made before it was added.
+         * Keeps the cluster available after any membership change, wherever the change was interrupted. A leader
+         * appends nothing after its own removal. A joint configuration is left even after a failed transfer. A
+         * non-voter tells candidates what is committed. A node accepts a snapshot that was made before it was added.
          */
         LIVE_AFTER_CHANGES,
         /**
-         * A commit index that travels alone wants no answer, and one that changed alone is written with the next entries.
-         * Both would cost as much as another write. Heartbeats repeat it, and a restarted node learns it again.
+         * Makes a new commit index cheap. Sent by itself, it gets no response, and it goes to disk only with the next
+         * entries. Either would otherwise cost as much as another write. Heartbeats repeat the commit index, and a
+         * restarted node learns it again.
          */
         QUIET_COMMITS,
 
@@ -58,18 +60,21 @@ public record RaftConfig(
         STEP_DOWN_ON_REMOVAL,
         /** A follower sends proposals on to the leader. In production the node does that, with retries. */
         PROPOSAL_FORWARDING,
-        /** A leader answers reads without a round of heartbeats (thesis §6.4.1). Wrong where clocks jump or drift. */
+        /** A leader answers reads without a round of heartbeats (thesis §6.4.1). Unsafe if clocks jump or drift. */
         LEASE_BASED_READS,
         /** A leader appends membership changes without checking them. */
         UNCHECKED_CONF_CHANGES
     }
 
     /**
-     * @param maxSizePerMessageBytes entries per append; at least one goes, however large
-     * @param maxCommittedSizePerReadyBytes committed entries handed out and not yet applied; at least one goes
-     * @param maxUncommittedBytes payload of the uncommitted proposals in the leader's log; proposals past it are dropped
-     * @param maxInflightMessages appends under way to one peer
-     * @param maxInflightBytes payload of the appends under way to one peer, 0 for no limit
+     * The size limits of the core.
+     *
+     * @param maxSizePerMessageBytes the size of the entries in one append; at least one entry is sent, however large
+     * @param maxCommittedSizePerReadyBytes the size of the committed entries that are handed out and not yet applied;
+     *     at least one entry is handed out
+     * @param maxUncommittedBytes the uncommitted payload in the leader's log; proposals beyond it are dropped
+     * @param maxInflightMessages the number of appends in flight to one peer
+     * @param maxInflightBytes the payload of the appends in flight to one peer, 0 for no limit
      */
     public record Limits(
             long maxSizePerMessageBytes,
@@ -78,7 +83,10 @@ public record RaftConfig(
             int maxInflightMessages,
             long maxInflightBytes) {
 
-        /** More than 8 MiB to one peer would only fill the transport's queue, and be dropped there. */
+        /**
+         * The production limits. More than 8 MiB in flight to one peer would overflow the transport's queue and be
+         * dropped.
+         */
         public static final Limits PRODUCTION = new Limits(1 << 20, 4 << 20, 64 << 20, 256, 8 << 20);
 
         public Limits {
@@ -105,7 +113,7 @@ public record RaftConfig(
         }
     }
 
-    /** Parameters as of the record. */
+    /** Returns settings with the production limits and features. The parameters are those of the record. */
     public static RaftConfig production(
             long id, int electionTimeoutTicks, int heartbeatTicks, long appliedIndex, ConfState confState, long seed) {
         return new RaftConfig(

@@ -11,17 +11,17 @@ public final class RaftIds {
 
     private RaftIds() {}
 
-    /** The id that the core has for a node. */
+    /** Returns the raft id for a node id. */
     public static long of(int nodeId) {
         return nodeId + 1L;
     }
 
-    /** The node that the core has an id for. */
+    /** Returns the node id for a raft id. */
     public static int node(long raftId) {
         return (int) (raftId - 1);
     }
 
-    /** Names nodes in a message: {@code node 0, node 2}. */
+    /** Formats raft ids for a message to the user: {@code node 0, node 2}. */
     public static String names(Collection<Long> raftIds) {
         return raftIds.stream().map(id -> "node " + node(id)).collect(Collectors.joining(", "));
     }

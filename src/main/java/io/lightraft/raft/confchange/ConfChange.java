@@ -5,11 +5,11 @@ import io.lightraft.raft.api.EntryType;
 import java.util.List;
 
 /**
- * A change of the membership, carried by an entry of the log.
+ * A membership change, carried by an entry of the log.
  *
- * @param legacy written as {@link EntryType#CONF_CHANGE}, which holds exactly one change
- * @param changes applied in this order; empty: leave the joint configuration
- * @param context for the proposer; the core never reads it
+ * @param legacy whether it is written as {@link EntryType#CONF_CHANGE}, which holds exactly one change
+ * @param changes the changes, applied in this order; an empty list leaves the joint configuration
+ * @param context the proposer's own data; the core never reads it
  */
 public record ConfChange(boolean legacy, Transition transition, List<Change> changes, byte[] context) {
 
@@ -17,9 +17,9 @@ public record ConfChange(boolean legacy, Transition transition, List<Change> cha
 
     /** How to get from the old membership to the new one. */
     public enum Transition {
-        /** At once for a single change, else through a joint configuration that is left by itself. */
+        /** Directly for a single change. Otherwise through a joint configuration that is left automatically. */
         AUTO(0),
-        /** Through a joint configuration that is left by itself. */
+        /** Through a joint configuration that is left automatically. */
         JOINT_IMPLICIT(1),
         /** Through a joint configuration that stays until {@link #leaveJoint()} is proposed. */
         JOINT_EXPLICIT(2);
@@ -49,7 +49,7 @@ public record ConfChange(boolean legacy, Transition transition, List<Change> cha
     public enum Kind {
         ADD_VOTER(0),
         REMOVE(1),
-        /** Changes nothing of the membership; the context says what it is about. */
+        /** Leaves the membership as it is. The actual update is in the context. */
         UPDATE(2),
         ADD_LEARNER(3);
 
@@ -105,30 +105,30 @@ public record ConfChange(boolean legacy, Transition transition, List<Change> cha
         return legacy ? EntryType.CONF_CHANGE : EntryType.CONF_CHANGE_V2;
     }
 
-    /** Whether it asks for the joint configuration to be left. */
+    /** Whether this change leaves the joint configuration. */
     public boolean leavesJoint() {
         return transition == Transition.AUTO && changes.isEmpty();
     }
 
-    /** Whether it goes through a joint configuration. */
+    /** Whether this change goes through a joint configuration. */
     public boolean entersJoint() {
         return transition != Transition.AUTO || changes.size() > 1;
     }
 
-    /** Whether that joint configuration is left by itself. */
+    /** Whether the leader leaves this change's joint configuration automatically. */
     public boolean autoLeave() {
         return transition != Transition.JOINT_EXPLICIT;
     }
 
-    /** The data of its entry. */
+    /** Encodes this change as the data of a log entry. */
     public byte[] encode() {
         return ConfChangeCodec.encode(this);
     }
 
     /**
-     * What an entry of type {@link EntryType#CONF_CHANGE} or {@link EntryType#CONF_CHANGE_V2} carries.
+     * Decodes an entry of type {@link EntryType#CONF_CHANGE} or {@link EntryType#CONF_CHANGE_V2}.
      *
-     * @throws IllegalArgumentException when the data is not that of a membership change
+     * @throws IllegalArgumentException when the data is not a membership change
      */
     public static ConfChange decode(Entry entry) {
         return ConfChangeCodec.decode(entry.type(), entry.data());

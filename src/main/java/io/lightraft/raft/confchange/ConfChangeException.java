@@ -1,6 +1,6 @@
 package io.lightraft.raft.confchange;
 
-/** A change that the configuration in force does not allow. */
+/** Thrown when the current configuration does not allow a membership change. */
 public final class ConfChangeException extends RuntimeException {
 
     ConfChangeException(String message) {

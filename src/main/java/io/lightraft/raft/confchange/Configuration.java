@@ -12,14 +12,14 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * The members of a cluster, with the leader's view of each. Each method computes the configuration that follows, or says
- * why the change is not allowed; this one stays as it is. Changes are made to a draft, which is checked as a whole.
+ * The members of a cluster, with the leader's view of each. Each method returns the next configuration, or throws if
+ * the change is not allowed. This one stays as it is: changes are made to a draft, which is checked as a whole.
  *
- * @param newMember how a new member is probed first
+ * @param newMember creates the initial progress of a new member
  */
 public record Configuration(ConfState confState, SortedMap<Long, Progress> progress, Supplier<Progress> newMember) {
 
-    /** The progress of members of whom only {@code confState} is known. */
+    /** Returns this configuration with a progress for each member, when only {@code confState} is known. */
     public Configuration restore() {
         Draft draft = new Draft();
         confState.members().forEach(draft::member);
@@ -28,9 +28,9 @@ public record Configuration(ConfState confState, SortedMap<Long, Progress> progr
     }
 
     /**
-     * What a change that was committed leads to.
+     * Returns the configuration that results from a committed change.
      *
-     * @throws ConfChangeException when it is not allowed now
+     * @throws ConfChangeException when the change is not allowed now
      */
     public Configuration apply(ConfChange change) {
         if (change.leavesJoint()) {
@@ -39,7 +39,10 @@ public record Configuration(ConfState confState, SortedMap<Long, Progress> progr
         return change.entersJoint() ? enterJoint(change.autoLeave(), change.changes()) : simple(change.changes());
     }
 
-    /** Goes from C_old to C_old,new: the voters so far become the outgoing half, the changes are made to the other. */
+    /**
+     * Goes from C_old to C_old,new. The current voters become the outgoing half, and the changes go to the incoming
+     * half.
+     */
     public Configuration enterJoint(boolean autoLeave, List<Change> changes) {
         Draft draft = new Draft();
         require(draft.outgoing.isEmpty(), "config is already joint");
@@ -66,7 +69,7 @@ public record Configuration(ConfState confState, SortedMap<Long, Progress> progr
         return draft.finish(false);
     }
 
-    /** Changes at most one voter, which needs no joint configuration (thesis §4.1); learners freely. */
+    /** Changes any number of learners and at most one voter. That needs no joint configuration (thesis §4.1). */
     public Configuration simple(List<Change> changes) {
         Draft draft = new Draft();
         require(draft.outgoing.isEmpty(), "can't apply simple config change in joint config");
@@ -85,7 +88,7 @@ public record Configuration(ConfState confState, SortedMap<Long, Progress> progr
         }
     }
 
-    /** The configuration in the making. */
+    /** A mutable copy of the configuration, to which the changes are made. */
     private final class Draft {
         final Set<Long> incoming = new TreeSet<>(confState.voters());
         final Set<Long> outgoing = new TreeSet<>(confState.votersOutgoing());
@@ -164,7 +167,9 @@ public record Configuration(ConfState confState, SortedMap<Long, Progress> progr
             return new Configuration(next, members, newMember);
         }
 
-        /** All members have a progress; no voter is a learner; {@code learnersNext} are voters of the outgoing half. */
+        /**
+         * Checks that all members have a progress, no voter is a learner, and {@code learnersNext} are outgoing voters.
+         */
         private void checkSound() {
             for (Set<Long> named : List.of(incoming, outgoing, learners, learnersNext)) {
                 named.forEach(id -> require(members.containsKey(id), "no progress for " + id));

@@ -8,7 +8,7 @@
  *   C_old        (1 2 3)
  *                   |  entry [4 5 as voters, 3 as learner] is applied
  *   C_old,new    (1 2 4 5)&&(1 2 3)  learnersNext=(3)     3 still votes in the outgoing half
- *                   |  an empty change is applied, which the leader proposes by itself (autoLeave)
+ *                   |  an empty change is applied, which the leader proposes automatically (autoLeave)
  *   C_new        (1 2 4 5)  learners=(3)
  * }</pre>
  */

@@ -12,11 +12,11 @@ public final class EntrySizes {
     private EntrySizes() {}
 
     public static long sizeOf(Entry entry) {
-        // The type is a one-byte value behind a one-byte tag; so are term and index, with as many bytes as they need.
+        // Type, term and index each have a one-byte tag. The type takes one more byte; term and index are varints.
         return 2 + 1 + varintBytes(entry.term()) + 1 + varintBytes(entry.index()) + dataBytes(entry);
     }
 
-    /** The longest prefix whose size does not pass {@code maxBytes}, but at least one entry of a list that has any. */
+    /** Returns the longest prefix that fits into {@code maxBytes}, but at least one entry if there are any. */
     public static List<Entry> limit(List<Entry> entries, long maxBytes) {
         long total = 0;
         for (int i = 0; i < entries.size(); i++) {
@@ -28,7 +28,7 @@ public final class EntrySizes {
         return entries;
     }
 
-    /** The size of all of them together. */
+    /** Returns the total size of the entries. */
     public static long sizeOf(List<Entry> entries) {
         long total = 0;
         for (Entry entry : entries) {
@@ -37,7 +37,7 @@ public final class EntrySizes {
         return total;
     }
 
-    /** The data alone: what counts as waiting to be committed, or as under way to a peer. */
+    /** Returns the total size of the entries' data. The limits on uncommitted and in-flight bytes count this. */
     public static long payloadBytes(List<Entry> entries) {
         long total = 0;
         for (Entry entry : entries) {

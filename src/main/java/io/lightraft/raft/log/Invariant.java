@@ -5,7 +5,11 @@ public final class Invariant {
 
     private Invariant() {}
 
-    /** @throws InvariantViolation with the parts joined as its message, unless {@code holds} */
+    /**
+     * Checks that a condition holds.
+     *
+     * @throws InvariantViolation if it does not; the parts of {@code message} are joined
+     */
     public static void check(boolean holds, Object... message) {
         if (!holds) {
             throw new InvariantViolation(message);

@@ -6,16 +6,15 @@ import io.lightraft.raft.api.Snapshot;
 import java.util.List;
 
 /**
- * The part of the log that was handed to the storage, as the core reads it. Called on the raft loop only, and answers
- * from memory: a method that would have to go to disk throws {@link TemporarilyUnavailableException} and arranges that
- * the loop is told when it has what was asked for.
+ * The core's read view of the stored log. Called on the raft loop only, and answers from memory. A method that would
+ * have to go to disk throws {@link TemporarilyUnavailableException}, and the loop is notified once the data is loaded.
  *
- * <p>What the storage thread has written is visible here at the latest when its acknowledgement reaches the core. It
- * compacts meanwhile, so an entry that was there a moment ago may be gone.
+ * <p>What the storage thread has written is visible here by the time its acknowledgement reaches the core. That thread
+ * also compacts the log, so an entry that was there a moment ago may be gone.
  */
 public interface LogStorage {
 
-    /** The hard state as of the start; the core reads it once. */
+    /** The hard state at startup. The core reads it once. */
     HardState initialHardState();
 
     /** The index of the first entry that {@link #entries} can give; one past the compaction point. */
@@ -33,19 +32,19 @@ public interface LogStorage {
     long term(long index);
 
     /**
-     * The entries from {@code low} (inclusive) to {@code high} (exclusive), cut off when their size (as
-     * {@link EntrySizes#sizeOf} counts it) would pass {@code maxBytes}, but at least one.
+     * Returns the entries from {@code low} (inclusive) to {@code high} (exclusive). It stops before their size, as
+     * {@link EntrySizes#sizeOf} counts it, would exceed {@code maxBytes}, but returns at least one.
      *
      * @throws CompactedException when {@code low} lies before {@link #firstIndex()}
      * @throws IllegalArgumentException when {@code high} lies after {@code lastIndex() + 1}
-     * @throws TemporarilyUnavailableException when they are not in memory just now
+     * @throws TemporarilyUnavailableException when the entries are not in memory right now
      */
     List<Entry> entries(long low, long high, long maxBytes);
 
     /**
-     * The newest snapshot, which a follower behind {@link #firstIndex()} is sent.
+     * Returns the newest snapshot, for a follower that needs entries before {@link #firstIndex()}.
      *
-     * @throws TemporarilyUnavailableException when there is none ready just now
+     * @throws TemporarilyUnavailableException when no snapshot is ready right now
      */
     Snapshot snapshot();
 

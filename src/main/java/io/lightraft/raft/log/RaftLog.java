@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The log as the core sees it: what the storage has, and behind it what is still on its way there.
+ * The log as the core sees it: the stored entries, followed by those that are not stored yet.
  *
  * <pre>{@code
  *   1 2 3 4 5 6 7 8 9
@@ -40,13 +40,13 @@ public final class RaftLog {
     private long applied;
     private long applyingBytes;
 
-    /** The limit of bytes is reached: nothing more is handed out before some of it is applied. */
+    /** The byte limit is reached. No more entries are handed out until some are applied. */
     private boolean applyPaused;
 
-    /** The storage did not have the next entries in memory: nothing is handed out before {@link #retry}. */
+    /** The storage did not have the next entries in memory. None are handed out until {@link #retry}. */
     private boolean applyBlocked;
 
-    /** Nothing is handed out until the owner says so. */
+    /** The caller has paused applying with {@link #holdApplying}. */
     private boolean applyHeld;
 
     public RaftLog(LogStorage storage, long maxApplyingBytes, boolean applyUnstable) {
@@ -59,7 +59,10 @@ public final class RaftLog {
         applied = committed;
     }
 
-    /** Goes on after a restart. What was applied was committed, even where the commit index on disk is older. */
+    /**
+     * Restores the commit and applied indexes after a restart. Applied entries count as committed, even if the commit
+     * index on disk is older.
+     */
     public void start(long knownCommit, long appliedIndex) {
         long commit = Math.max(Math.max(knownCommit, appliedIndex), committed);
         Invariant.check(commit <= lastIndex(), "commit ", commit, " lies past the end of the log, ", lastIndex());
@@ -97,7 +100,7 @@ public final class RaftLog {
         }
         try {
             return storage.term(index);
-        } catch (LogStorage.CompactedException e) { // just now, by the storage thread
+        } catch (LogStorage.CompactedException e) { // the storage thread has just compacted it
             return UNKNOWN_TERM;
         }
     }
@@ -122,7 +125,10 @@ public final class RaftLog {
                 SET_BACK);
     }
 
-    /** An entry of a leader's log. What is committed here stands in it, unless a disk has lost what it had acknowledged. */
+    /**
+     * Checks that an entry of the leader's log does not conflict with one that is committed here. It can only conflict
+     * if a disk has lost what it had acknowledged.
+     */
     public void checkCommitted(long index, long term) {
         long here = index > committed ? UNKNOWN_TERM : termAt(index);
         Invariant.check(
@@ -136,13 +142,13 @@ public final class RaftLog {
                 SET_BACK);
     }
 
-    /** Raft §5.4.1: whether a log that ends so is at least as good as this one. */
+    /** Whether a log with this last index and term is at least as up to date as this one (Raft §5.4.1). */
     public boolean isUpToDate(long otherLastIndex, long otherLastTerm) {
         long term = lastTerm();
         return otherLastTerm > term || (otherLastTerm == term && otherLastIndex >= lastIndex());
     }
 
-    /** Puts entries behind the last one, or in the place of uncommitted ones. */
+    /** Appends entries after the last one, or replaces uncommitted entries with them. */
     public void append(List<Entry> entries) {
         if (entries.isEmpty()) {
             return;
@@ -153,10 +159,10 @@ public final class RaftLog {
     }
 
     /**
-     * A follower's side of AppendEntries (Raft, figure 2). Entries that are here already are left alone, so that an
-     * old message never cuts off what a newer one brought.
+     * Handles AppendEntries on a follower (Raft, figure 2). Entries that are already here are left alone, so an old
+     * message never truncates what a newer one brought.
      *
-     * @return the index up to which this log now matches the sender's: never more than was checked; -1 on a mismatch
+     * @return the index up to which this log is now verified to match the sender's, or -1 on a mismatch
      */
     public long maybeAppend(long prevIndex, long prevTerm, List<Entry> entries, long leaderCommit) {
         if (!matches(prevIndex, prevTerm)) {
@@ -174,17 +180,18 @@ public final class RaftLog {
     }
 
     /**
-     * The highest index, at most {@code index}, at which this log may match another one that has {@code term} there.
-     * Terms never fall along a log, so this log's entries of a higher term can't be in the other. Compacted entries may
-     * match. Follower and leader both use it when an append is rejected, so that one round skips whole terms:
+     * Returns the highest index, at most {@code index}, at which this log may match another one that has {@code term}
+     * there. Terms never decrease along a log, so this log's entries of a higher term can't be in the other. Compacted
+     * entries may match. Follower and leader both use it when an append is rejected, so that one round skips whole
+     * terms:
      *
      * <pre>
      *   index       1 2 3 4 5 6 7 8
-     *   leader      1 1 1 4 4 4 5 5    sends 8, behind 7 of term 5
+     *   leader      1 1 1 4 4 4 5 5    sends 8, after 7 of term 5
      *   follower    1 1 1 2 2 3        rejects; hint: 6 of term 3, the end of its log
-     *                                  the leader skips its entries of term 4: next probe behind 3, which matches
+     *                                  the leader skips its entries of term 4: next probe after 3, which matches
      *
-     *   leader      1 1 2 2 5          sends 5, behind 4 of term 2
+     *   leader      1 1 2 2 5          sends 5, after 4 of term 2
      *   follower    1 1 3 3 3 3        rejects; skips its entries of term 3; hint: 2 of term 1, which matches
      * </pre>
      */
@@ -210,7 +217,11 @@ public final class RaftLog {
         }
     }
 
-    /** The entry with this index and term is committed, and so is all before it. @return whether that is new here */
+    /**
+     * Commits up to the entry with this index and term, if the log has it.
+     *
+     * @return whether the commit index advanced
+     */
     public boolean learnCommit(long index, long term) {
         boolean isNew = index > committed && matches(index, term);
         if (isNew) {
@@ -219,7 +230,7 @@ public final class RaftLog {
         return isNew;
     }
 
-    /** Raft §5.4.2: by counting replicas only an entry of the leader's own term is committed. */
+    /** Commits up to an index that a majority has, but only if that entry is of the leader's own term (Raft §5.4.2). */
     public boolean maybeCommit(long index, long leaderTerm) {
         if (index <= committed || !matches(index, leaderTerm)) {
             return false;
@@ -229,16 +240,17 @@ public final class RaftLog {
     }
 
     /**
-     * From an index to the end of the log, as far as {@code maxBytes} reaches, but at least one; empty behind the end.
+     * Returns the entries starting at {@code from}, up to {@code maxBytes} but at least one. Empty if {@code from} is
+     * past the end of the log.
      *
      * @throws LogStorage.CompactedException when they are no longer there
-     * @throws LogStorage.TemporarilyUnavailableException when they are not in memory just now
+     * @throws LogStorage.TemporarilyUnavailableException when they are not in memory right now
      */
     public List<Entry> entries(long from, long maxBytes) {
         return from > lastIndex() ? List.of() : slice(from, lastIndex() + 1, maxBytes);
     }
 
-    /** As {@link #entries}, up to {@code high} (exclusive). */
+    /** Like {@link #entries}, but only up to {@code high} (exclusive). */
     List<Entry> slice(long low, long high, long maxBytes) {
         Invariant.check(low <= high && high <= lastIndex() + 1, "no entries [", low, ", ", high, ")");
         if (low < firstIndex()) {
@@ -259,10 +271,10 @@ public final class RaftLog {
     }
 
     /**
-     * The membership changes that are not applied yet, up to {@code high} (exclusive), in order. What was compacted is
-     * applied, also where the core hasn't heard of that yet.
+     * Returns the unapplied membership changes up to {@code high} (exclusive), in order. Compacted entries count as
+     * applied, even if the core hasn't been told yet.
      *
-     * @throws LogStorage.TemporarilyUnavailableException when not all of it is in memory just now
+     * @throws LogStorage.TemporarilyUnavailableException when some of the entries are not in memory right now
      */
     public List<Entry> unappliedConfChanges(long high) {
         List<Entry> changes = new ArrayList<>();
@@ -279,7 +291,7 @@ public final class RaftLog {
         return changes;
     }
 
-    /** The snapshot for a follower that is behind {@link #firstIndex}. */
+    /** Returns the snapshot for a follower that needs entries before {@link #firstIndex}. */
     public Snapshot snapshot() {
         Snapshot pending = unstable.snapshot();
         return pending.isEmpty() ? storage.snapshot() : pending;
@@ -294,7 +306,7 @@ public final class RaftLog {
         return !applyPaused && !applyBlocked && !applyHeld && !hasPendingSnapshot() && applying < maxAppliableIndex();
     }
 
-    /** What is to be applied next; empty when there is nothing, or when it can't be had just now. */
+    /** Returns the next entries to apply. Empty if there are none, or if they are not in memory right now. */
     public List<Entry> nextCommitted() {
         if (!hasNextCommitted()) {
             return List.of();
@@ -307,12 +319,12 @@ public final class RaftLog {
         }
     }
 
-    /** Whether something was handed out that is not applied yet. */
+    /** Whether entries were handed out that are not applied yet. */
     public boolean isApplying() {
         return applying > applied;
     }
 
-    /** Hands out again what was handed out and is not applied yet. */
+    /** Makes the unapplied entries available to be handed out again. */
     public void applyAgain() {
         applying = applied;
         applyingBytes = 0;
@@ -323,7 +335,7 @@ public final class RaftLog {
         applyHeld = held;
     }
 
-    /** Whether a state as of this entry may replace the one that was applied so far, and nothing else is about to. */
+    /** Whether a state as of this entry may replace the applied state, and no snapshot is pending. */
     public boolean isAhead(long index, long term) {
         return !hasPendingSnapshot() && applying <= index && index <= maxAppliableIndex() && matches(index, term);
     }
@@ -337,15 +349,19 @@ public final class RaftLog {
         applyBlocked = false;
     }
 
-    /** These are being applied now. */
+    /** Records that these entries were handed out to be applied. */
     public void acceptApplying(List<Entry> entries) {
         applying = entries.get(entries.size() - 1).index();
         applyingBytes += EntrySizes.sizeOf(entries);
-        // Entries that were left out did not fit below the limit, though it is not reached.
+        // Also pause if entries were left out: they did not fit, even though the limit is not reached.
         applyPaused = applyingBytes >= maxApplyingBytes || applying < maxAppliableIndex();
     }
 
-    /** @param bytes the size of the entries that were applied, to be counted against the limit no longer */
+    /**
+     * Records that the entries up to {@code index} are applied.
+     *
+     * @param bytes their size, which no longer counts against the limit
+     */
     public void appliedTo(long index, long bytes) {
         Invariant.check(
                 applied <= index && index <= committed,

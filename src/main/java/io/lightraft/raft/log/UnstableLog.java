@@ -89,24 +89,24 @@ public final class UnstableLog {
         return offset + entries.size() > offsetInProgress;
     }
 
-    /** What the storage has to write next. */
+    /** Returns the entries that the storage has to write next. */
     public List<Entry> nextEntries() {
         return slice(offsetInProgress, offset + entries.size());
     }
 
-    /** What the storage has to install next; empty when there is nothing. */
+    /** Returns the snapshot that the storage has to install next; empty if there is none. */
     public Snapshot nextSnapshot() {
         return snapshotInProgress ? Snapshot.EMPTY : snapshot;
     }
 
-    /** All that is here is being written now. */
+    /** Records that all entries and the snapshot were handed to the storage. */
     public void acceptInProgress() {
         offsetInProgress = offset + entries.size();
         snapshotInProgress = !snapshot.isEmpty();
     }
 
     /**
-     * The storage has everything up to here. Ignored when the entry was replaced meanwhile: then the write that
+     * Records that the storage has all entries up to this one. Ignored if the entry was replaced since: the write that
      * replaces it is acknowledged later.
      */
     public void stableTo(long index, long term) {
@@ -125,7 +125,7 @@ public final class UnstableLog {
         }
     }
 
-    /** The snapshot replaces all. */
+    /** Drops all entries, and continues from the snapshot. */
     void restore(Snapshot next) {
         offset = next.metadata().index() + 1;
         offsetInProgress = offset;
@@ -134,7 +134,7 @@ public final class UnstableLog {
         snapshotInProgress = false;
     }
 
-    /** Appends, and first drops whatever stands at or behind the first new entry. */
+    /** Drops the entries at and after the index of the first new one, then appends the new ones. */
     void truncateAndAppend(List<Entry> more) {
         long from = more.get(0).index();
         if (from <= offset) {

@@ -1,4 +1,4 @@
-/** The log as the core sees it: what the storage has, and behind it what is not stored yet. */
+/** The log as the core sees it: the stored entries, followed by those that are not stored yet. */
 @NullMarked
 package io.lightraft.raft.log;
 

@@ -33,7 +33,7 @@ public record JointConfig(MajorityConfig incoming, MajorityConfig outgoing) {
         return incoming.ids().contains(id) || outgoing.ids().contains(id);
     }
 
-    /** Whether this voter decides alone. */
+    /** Whether this id is the only voter. */
     public boolean isOnly(long id) {
         return ids().equals(Set.of(id));
     }
@@ -45,12 +45,12 @@ public record JointConfig(MajorityConfig incoming, MajorityConfig outgoing) {
         return ids;
     }
 
-    /** What both majorities have acknowledged; see {@link MajorityConfig#committedIndex}. */
+    /** Returns the highest index that both majorities have acknowledged. See {@link MajorityConfig#committedIndex}. */
     public long committedIndex(LongUnaryOperator ackedIndex) {
         return Math.min(incoming.committedIndex(ackedIndex), outgoing.committedIndex(ackedIndex));
     }
 
-    /** Won only when both have won, lost as soon as one has lost. */
+    /** Counts the votes. The election is won when it is won in both halves, and lost as soon as it is lost in one. */
     public VoteResult voteResult(Map<Long, Boolean> votes) {
         VoteResult in = incoming.voteResult(votes);
         VoteResult out = outgoing.voteResult(votes);

@@ -30,7 +30,11 @@ public record MajorityConfig(List<Long> ids) {
         return acked[acked.length - majority()];
     }
 
-    /** @param votes yes or no by voter; those that have not voted are absent */
+    /**
+     * Counts the votes.
+     *
+     * @param votes yes or no by voter; voters that have not voted are absent
+     */
     public VoteResult voteResult(Map<Long, Boolean> votes) {
         int granted = 0;
         int missing = 0;

@@ -4,7 +4,7 @@ package io.lightraft.raft.quorum;
 public enum VoteResult {
     /** Neither side has a majority yet. */
     PENDING,
-    /** Enough said no, so that no majority can come together any more. */
+    /** So many voters said no that a majority is no longer possible. */
     LOST,
     WON
 }

@@ -3,9 +3,9 @@ package io.lightraft.raft.role;
 import java.util.SplittableRandom;
 
 /**
- * Counts ticks since this node last heard of a leader, granted a vote or campaigned (Raft §5.2). The timeout is drawn
- * anew in each term and role, from {@code [timeoutTicks, 2 * timeoutTicks - 1]}, and the same seed gives the same
- * run.
+ * Counts the ticks since this node last heard from a leader, granted a vote or campaigned (Raft §5.2). Each term and
+ * role gets a new random timeout from {@code [timeoutTicks, 2 * timeoutTicks - 1]}. The same seed gives the same
+ * timeouts.
  */
 public final class ElectionTimer {
 
@@ -32,17 +32,17 @@ public final class ElectionTimer {
         randomizedTimeoutTicks = timeoutTicks + (int) Long.remainderUnsigned(random.nextLong(), timeoutTicks);
     }
 
-    /** Sets the time-out, as if it was drawn, until the next draw. Only tests call it. */
+    /** Overrides the random timeout until the next {@link #randomize}. Only tests call it. */
     public void randomizedTimeoutTicks(int ticks) {
         randomizedTimeoutTicks = ticks;
     }
 
-    /** Time to campaign. */
+    /** Whether it is time to campaign. */
     public boolean isExpired() {
         return elapsedTicks >= randomizedTimeoutTicks;
     }
 
-    /** The shortest timeout that any server can have drawn has passed. */
+    /** Whether the shortest possible election timeout has passed. */
     public boolean isMinimumPassed() {
         return elapsedTicks >= timeoutTicks;
     }

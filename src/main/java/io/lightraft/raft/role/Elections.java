@@ -10,7 +10,7 @@ import io.lightraft.raft.api.Role;
 import io.lightraft.raft.log.LogStorage;
 import io.lightraft.raft.tracker.Progress;
 
-/** Campaigns, and votes for the campaigns of others (Raft §5.2, §5.4.1). */
+/** Runs this node's campaigns, and answers the vote requests of others (Raft §5.2, §5.4.1). */
 public final class Elections {
 
     private final ServerState state;
@@ -24,7 +24,10 @@ public final class Elections {
         heldBack = newHeldBack;
     }
 
-    /** A tick of a node that does not lead. Who can't campaign, such as a learner, knows at least that nobody leads. */
+    /**
+     * Handles a tick on a non-leader. At the timeout, a node that can't campaign, such as a learner, just forgets its
+     * leader.
+     */
     void tick() {
         state.timer.tick();
         if (!state.timer.isExpired()) {
@@ -39,7 +42,7 @@ public final class Elections {
         }
     }
 
-    /** Campaigns if it may: first by asking only, where pre-vote is on. */
+    /** Starts a campaign if this node may. With pre-vote on, it starts with a pre-vote. */
     public void campaign(String reason) {
         if (!mayCampaign()) {
             return;
@@ -51,7 +54,7 @@ public final class Elections {
         }
     }
 
-    /** The leader asked for it, so there is no need to ask first whether it is dead (thesis §3.10). */
+    /** Campaigns at the leader's request. A pre-vote is not needed then (thesis §3.10). */
     void campaignForTransfer() {
         if (mayCampaign()) {
             election(true, "transfer");
@@ -63,8 +66,8 @@ public final class Elections {
     }
 
     /**
-     * Whether a committed change of the membership waits to be applied: a majority of the old configuration may be none
-     * of the new one. Entries that are not in memory just now count as a change.
+     * Whether a committed membership change waits to be applied. A majority of the old configuration may not be a
+     * majority of the new one. Entries that are not in memory right now count as a change.
      */
     private boolean hasUnappliedConfChange() {
         try {
@@ -85,7 +88,7 @@ public final class Elections {
         }
     }
 
-    /** The vote for itself goes the way of any vote, so that it counts only once it is on disk. */
+    /** Starts an election. The node's own vote is sent like any other, so it counts only once it is on disk. */
     void election(boolean transfer, String reason) {
         state.becomeCandidate(reason);
         long term = state.term();
@@ -99,9 +102,10 @@ public final class Elections {
     }
 
     /**
-     * A learner votes too: it may have been promoted without knowing it yet, and its vote may be needed to tell it.
+     * Grants or rejects a vote. A learner votes too: it may have been promoted without knowing it yet, and its vote may
+     * be needed to elect the leader that tells it.
      *
-     * @param request of the current term
+     * @param request a request of the current term
      */
     public void onRequestVote(RequestVote request) {
         boolean free = state.vote() == 0 && state.leaderId() == 0;
@@ -115,7 +119,7 @@ public final class Elections {
         }
     }
 
-    /** A grant answers in the term that was asked for, else the asker would drop it as old. */
+    /** Grants or rejects a pre-vote. A grant carries the requested term, or the candidate would drop it as stale. */
     public void onRequestPreVote(RequestPreVote request) {
         boolean free = state.vote() == 0 && state.leaderId() == 0;
         boolean grant = (free || state.vote() == request.from() || request.term() > state.term())
@@ -128,9 +132,9 @@ public final class Elections {
     }
 
     /**
-     * A removed voter can't campaign, but it refuses its vote to a shorter log. A candidate that still needs this vote
-     * does not know that the removal is committed. Telling it so ends the deadlock: it applies the removal, and needs
-     * the vote no longer.
+     * Tells a rejected candidate what is committed, if this node is not a voter. A removed voter can't campaign, but
+     * still refuses its vote to a shorter log. A candidate that needs this vote does not know that the removal is
+     * committed. Telling it ends the deadlock: it applies the removal, and no longer needs the vote.
      */
     private void tellCommit(long candidate, long candidateLastIndex) {
         Progress self = state.tracker.progress(state.id());
@@ -142,7 +146,7 @@ public final class Elections {
         }
     }
 
-    /** Ends a campaign that counts votes under an old configuration: a committed change waits to be applied. */
+    /** Advances the commit index. If that commits a membership change, a campaign under the old configuration ends. */
     public void onCommitted(Message.Committed told) {
         boolean campaigning = state.role() == Role.CANDIDATE || state.role() == Role.PRE_CANDIDATE;
         if (state.log.learnCommit(told.index(), told.logTerm()) && campaigning && hasUnappliedConfChange()) {

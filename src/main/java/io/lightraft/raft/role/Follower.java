@@ -42,7 +42,7 @@ final class Follower extends RoleBehaviour {
         state.follow(append.from());
         RaftLog log = state.log;
         if (append.prevLogIndex() < log.committed()) {
-            // What is committed here matches the leader's log. More than that was not checked.
+            // Committed entries match the leader's log. Later ones were not checked, so they are not acknowledged.
             append.entries().forEach(entry -> log.checkCommitted(entry.index(), entry.term()));
             accept(append.from(), log.committed());
             return;
@@ -59,7 +59,7 @@ final class Follower extends RoleBehaviour {
         state.outbox.send(new AppendEntriesResponse(state.id(), leader, state.term(), index, false, 0, 0));
     }
 
-    /** The hint is where the logs may match: see {@link RaftLog#findConflictByTerm} (Raft §5.3). */
+    /** Rejects an append, with a hint where the logs may match. See {@link RaftLog#findConflictByTerm} (Raft §5.3). */
     private void reject(Message.AppendEntries append) {
         RaftLog log = state.log;
         long hint = log.findConflictByTerm(Math.min(append.prevLogIndex(), log.lastIndex()), append.prevLogTerm());
@@ -109,7 +109,9 @@ final class Follower extends RoleBehaviour {
         }
     }
 
-    /** Does nothing with leases: a forgotten leader could be outvoted while it still answers reads. */
+    /**
+     * Forgets the leader, unless reads use leases: a forgotten leader could be voted out while it still answers reads.
+     */
     @Override
     public void forgetLeader() {
         if (!state.config.has(Feature.LEASE_BASED_READS)) {

@@ -33,7 +33,7 @@ final class Leader extends RoleBehaviour {
         reads = new ReadIndexRounds(state, replicator);
     }
 
-    /** An empty entry of its own term lets it find out what is committed (Raft §8). */
+    /** Starts leading. The leader appends an empty entry of its own term to find out what is committed (Raft §8). */
     void start() {
         Progress self = state.tracker.progress(state.id());
         if (self == null) {
@@ -52,7 +52,7 @@ final class Leader extends RoleBehaviour {
         if (state.timer.isMinimumPassed()) {
             state.timer.restart();
             boolean transferred = transferee != 0;
-            // A transfer that took longer than an election would have failed.
+            // A transfer that takes longer than an election timeout has failed.
             transferee = 0;
             if (state.config.has(Feature.CHECK_QUORUM) && !checkQuorum()) {
                 return;
@@ -71,8 +71,9 @@ final class Leader extends RoleBehaviour {
     }
 
     /**
-     * A leader that is no voter any more leads on until a voter has taken over. It may be the only one that knows that its
-     * removal is committed. The others still count its vote, and would not get it if its log were the longer one.
+     * Transfers the leadership if this leader is no longer a voter. It keeps leading until a voter has taken over,
+     * because it may be the only node that knows its removal is committed. The others would still need its vote, and
+     * would not get it if its log were the longer one.
      */
     private void transferIfNoVoter() {
         if (transferee == 0 && !state.tracker.voters().contains(state.id())) {
@@ -121,7 +122,7 @@ final class Leader extends RoleBehaviour {
             return;
         }
         state.log.checkAcknowledged(response.index(), response.from());
-        // The second case: an empty probe was accepted. Nothing new matches, but replication may start.
+        // An accepted empty probe matches nothing new, but replication may start.
         boolean probed = peer.state() == ProgressState.PROBE && peer.matchIndex() == response.index();
         if (peer.maybeUpdate(response.index()) || probed) {
             onMatched(peer, response);
@@ -146,7 +147,7 @@ final class Leader extends RoleBehaviour {
         switch (peer.state()) {
             case PROBE -> peer.becomeReplicate();
             case SNAPSHOT -> {
-                // It may have got another snapshot than the one sent. Is the entry behind it still in this log?
+                // The peer may have installed a different snapshot. Check that this log still has the entry after it.
                 if (peer.matchIndex() + 1 >= state.log.firstIndex()) {
                     peer.becomeProbe();
                     peer.becomeReplicate();
@@ -210,7 +211,7 @@ final class Leader extends RoleBehaviour {
             }
             return;
         }
-        // From now on it has one election timeout.
+        // The transfer gets one election timeout from now.
         state.timer.restart();
         transferee = target;
         if (peer.matchIndex() == state.log.lastIndex()) {
@@ -220,7 +221,7 @@ final class Leader extends RoleBehaviour {
         }
     }
 
-    /** Only a voter that has all that is committed can win the election, so no other is asked. */
+    /** Steps down, and asks a voter that has all committed entries to campaign. No other voter could win. */
     @Override
     public void stepDown(String reason) {
         if (state.tracker.voters().isOnly(state.id())) {
@@ -233,7 +234,7 @@ final class Leader extends RoleBehaviour {
         state.becomeFollower(state.term(), 0, reason);
     }
 
-    /** 0 when no voter that was heard from lately has all entries up to {@code leastIndex}. */
+    /** Returns the recently active voter with the highest match index, or 0 if none has reached {@code leastIndex}. */
     private long furthestVoter(long leastIndex) {
         long furthestId = 0;
         long furthest = leastIndex;
@@ -274,7 +275,7 @@ final class Leader extends RoleBehaviour {
         return transferee;
     }
 
-    /** Appends may be lost: probes for where the peer stands instead of sending on. */
+    /** Stops streaming to the peer and probes its log again, because appends may have been lost. */
     @Override
     public void reportUnreachable(long id) {
         Progress peer = state.tracker.progress(id);
@@ -283,7 +284,10 @@ final class Leader extends RoleBehaviour {
         }
     }
 
-    /** Whether it was delivered or not: the next append waits for the peer's answer to it, or to a heartbeat. */
+    /**
+     * Ends a snapshot transfer. Delivered or not, the next append waits until the peer answers the snapshot or a
+     * heartbeat.
+     */
     @Override
     public void reportSnapshot(long id, boolean success) {
         Progress peer = state.tracker.progress(id);
@@ -308,7 +312,10 @@ final class Leader extends RoleBehaviour {
         leaveJointIfDue();
     }
 
-    /** Dropped during a transfer: then the next leader does it, or this one when the transfer has failed. */
+    /**
+     * Proposes to leave the joint configuration, if that is due. During a transfer the proposal is dropped. The next
+     * leader then makes it, or this one if the transfer fails.
+     */
     private void leaveJointIfDue() {
         if (state.tracker.confState().autoLeave() && proposals.isConfChangeApplied()) {
             ConfChange leave = ConfChange.leaveJoint();

@@ -17,15 +17,15 @@ final class LeaderProposals {
     private final ServerState state;
 
     /**
-     * No membership change may be appended before this index is applied. A new leader takes its last index, for there
-     * may be a change anywhere in what it has not committed.
+     * No membership change may be appended until this index is applied. A new leader starts with its last index,
+     * because any of its uncommitted entries may be a change.
      */
     private long pendingConfIndex;
 
-    /** Whether the log may hold, unapplied, a change that takes this node's vote. */
+    /** Whether the log may hold an unapplied change after which this node is no longer a voter. */
     private boolean ownRemovalInLog;
 
-    /** The payload in the log that is not applied; an estimate that is never too high. */
+    /** The unapplied payload in the log. An estimate that is never too high. */
     private long uncommittedBytes;
 
     LeaderProposals(ServerState state) {
@@ -36,7 +36,7 @@ final class LeaderProposals {
 
     ProposeResult append(List<Entry> proposed) {
         long bytes = EntrySizes.payloadBytes(proposed);
-        // One proposal always fits, however large; and entries without payload, which the leader itself depends on.
+        // A single proposal always fits, however large. So do entries without payload, which the leader itself needs.
         if (uncommittedBytes > 0
                 && bytes > 0
                 && uncommittedBytes + bytes > state.config.limits().maxUncommittedBytes()) {
@@ -63,12 +63,15 @@ final class LeaderProposals {
             ownRemovalInLog = state.membership.losesVote();
         }
         long last = state.log.lastIndex();
-        // The leader's own disk is one of the majority: it counts once this comes back from the storage.
+        // The leader's own disk counts toward the majority once this response comes back from the storage.
         state.outbox.send(new Message.AppendEntriesResponse(state.id(), state.id(), state.term(), last, false, 0, 0));
         return new ProposeResult(outcome, state.term(), first);
     }
 
-    /** Overlapping changes could give two majorities without a common member (thesis §4.1). */
+    /**
+     * Whether a membership change may be appended now. Overlapping changes could create two disjoint majorities (thesis
+     * §4.1).
+     */
     private boolean isAllowed(Entry entry) {
         ConfChange change;
         try {
@@ -85,7 +88,7 @@ final class LeaderProposals {
                 && state.membership.allows(change);
     }
 
-    /** Whether this node's vote ends, or has ended, with an entry of its log. */
+    /** Whether this node is no longer a voter, or will stop being one when its log is applied. */
     boolean isLeaving() {
         if (isConfChangeApplied()) {
             return !state.tracker.voters().contains(state.id());

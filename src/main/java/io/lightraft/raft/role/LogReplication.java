@@ -16,7 +16,10 @@ import java.util.function.LongConsumer;
 /** Sends the leader's appends, heartbeats and snapshots to its peers (Raft §5.3, §7). */
 final class LogReplication {
 
-    /** A probe asks where the logs match. It goes again with each heartbeat, also to a peer that is only slow. */
+    /**
+     * Keeps probes small. A probe finds out where the logs match, and is resent with each heartbeat, even to a peer
+     * that is merely slow.
+     */
     private static final long MAX_PROBE_BYTES = 64 << 10;
 
     private final ServerState state;
@@ -25,12 +28,12 @@ final class LogReplication {
         this.state = state;
     }
 
-    /** Sends an append to all peers that are not paused, also without new entries: the commit index may be new. */
+    /** Sends an append to all peers that are not paused, even without new entries: the commit index may be new. */
     void broadcastAppend() {
         forEachPeer(id -> maybeSendAppend(id, true));
     }
 
-    /** Tells all peers the commit index, each with what else there is for it. */
+    /** Sends all peers the commit index, together with any entries that they still need. */
     void broadcastCommit() {
         forEachPeer(this::sendCommit);
     }
@@ -39,7 +42,7 @@ final class LogReplication {
         Progress peer = state.tracker.progress(to);
         if (peer != null
                 && peer.state() == ProgressState.REPLICATE
-                && peer.nextIndex() == state.log.lastIndex() + 1 // it has all
+                && peer.nextIndex() == state.log.lastIndex() + 1 // all entries were sent to it
                 && state.config.has(Feature.QUIET_COMMITS)) {
             long index = state.log.committed();
             state.outbox.send(new Message.Committed(state.id(), to, 0, state.log.termAt(index), index));
@@ -57,7 +60,7 @@ final class LogReplication {
         }
     }
 
-    /** Sends a peer as many appends as there are entries for, and as its window lets through. */
+    /** Sends appends to a peer until there are no more entries, or its window is full. */
     void sendAllEntries(long to) {
         boolean sent = true;
         while (sent) {
@@ -77,9 +80,9 @@ final class LogReplication {
     }
 
     /**
-     * Sends an append, or a snapshot where the entries are gone.
+     * Sends an append, or a snapshot if the entries were compacted.
      *
-     * @param evenIfEmpty whether to send an append without entries, which brings the commit index or probes
+     * @param evenIfEmpty whether to send an append without entries, to carry the commit index or to probe
      * @return whether something was sent
      */
     boolean maybeSendAppend(long to, boolean evenIfEmpty) {
@@ -93,7 +96,7 @@ final class LogReplication {
             return maybeSendSnapshot(to, peer);
         }
         List<Entry> entries = List.of();
-        // When the window is full an empty append goes: its rejection shows if all that was in the window got lost.
+        // If the window is full, send an empty append. The peer rejects it if the appends in flight were lost.
         boolean probe = peer.state() != ProgressState.REPLICATE;
         if (probe || !peer.isInflightFull()) {
             long maxBytes = state.config.limits().maxSizePerMessageBytes();

@@ -35,8 +35,8 @@ public final class Membership {
     }
 
     /**
-     * Whether this node is no voter any more once all that stands in its log is applied. Where that can't be read just
-     * now, the answer is yes.
+     * Whether this node is not a voter once its whole log is applied. Returns true if the entries can't be read right
+     * now.
      */
     boolean losesVote() {
         Configuration next = current();
@@ -50,7 +50,10 @@ public final class Membership {
         }
     }
 
-    /** A committed change takes effect: on apply, so on every node at the same entry, but not at the same time. */
+    /**
+     * Puts a committed change into effect. That happens on apply: at the same entry on every node, but not at the same
+     * time.
+     */
     public ConfState apply(ConfChange change) {
         try {
             return switchTo(current().apply(change));
@@ -61,7 +64,7 @@ public final class Membership {
     }
 
     /**
-     * A snapshot from the leader has come. What happens depends on where it meets the log (Raft §7):
+     * Handles a snapshot from the leader. What happens depends on where it meets the log (Raft §7):
      *
      * <pre>
      *   log           1 2 3 4 5 6 7 8     committed up to 5
@@ -71,7 +74,7 @@ public final class Membership {
      *   snapshot at                   9   the log is dropped, and goes on at 10
      * </pre>
      *
-     * <p>The snapshot may have been made before this node was added: then the entries behind it add the node.
+     * <p>The snapshot may have been made before this node was added: then the entries after it add the node.
      *
      * @return whether the snapshot is to be installed
      */
@@ -92,13 +95,13 @@ public final class Membership {
         return true;
     }
 
-    /** A new cluster, on a node that has nothing. */
+    /** Starts a new cluster on a node without data. */
     public void begin(Snapshot beginning) {
         state.log.restore(beginning);
         rebuild(beginning.metadata().confState());
     }
 
-    /** Takes over the membership of the start, or of a snapshot, and forgets what was known of the members. */
+    /** Adopts the membership at startup or from a snapshot, and forgets the members' progress. */
     void rebuild(ConfState confState) {
         switchTo(configuration(confState, Collections.emptySortedMap()).restore());
     }

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the messages for the next {@link Ready}. Promises (a vote, an acknowledgement, also to this node itself) wait
- * until all is on disk that was to be written when they were made; everything else goes at once (thesis §3.8, §10.2.1).
+ * Collects the messages for the next {@link Ready}. Promises (votes and acknowledgements, also to this node itself)
+ * wait until all earlier writes are on disk. Everything else is sent at once (thesis §3.8, §10.2.1).
  *
- * <p>Who asks for votes promises, too: never to ask for them in that term with another log. A candidate that forgets its
- * term in a crash could lead it a second time, and put other entries where the first ones are.
+ * <p>A vote request is a promise too: the candidate will never ask for votes in that term with another log. A candidate
+ * that forgot its term in a crash could lead that term a second time, and write different entries at the same indexes.
  */
 public final class Outbox {
 
@@ -34,7 +34,10 @@ public final class Outbox {
         messages.add(message);
     }
 
-    /** Refusals wait as well: they may rest on a vote or an entry that is not on disk yet. */
+    /**
+     * Whether a message must wait for the disk. Rejections do too: they may depend on a vote or entry that is not
+     * stored yet.
+     */
     private static boolean isPromise(Message message) {
         return message instanceof Message.AppendEntriesResponse
                 || message instanceof Message.RequestVote

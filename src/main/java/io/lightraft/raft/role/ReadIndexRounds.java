@@ -18,7 +18,7 @@ import java.util.Map;
  */
 final class ReadIndexRounds {
 
-    /** A read of {@code from}, and the commit index when it arrived. */
+    /** A read from node {@code from}, with the commit index at the time it arrived. */
     private record Read(long from, String context, long index) {}
 
     private final ServerState state;
@@ -37,8 +37,8 @@ final class ReadIndexRounds {
     }
 
     /**
-     * A new leader does not know how far its predecessor had committed before it has committed an entry itself; only
-     * then its commit index is good enough to read at (thesis §6.4, step 1).
+     * Starts a round for a read. Until a new leader has committed an entry itself, it does not know how far its
+     * predecessor had committed. So reads wait for that first (thesis §6.4, step 1).
      */
     void add(Message.ReadIndex read) {
         long committed = state.log.committed();
@@ -57,19 +57,23 @@ final class ReadIndexRounds {
         replicator.broadcastHeartbeat(heartbeatContext());
     }
 
-    /** The commit index has moved. */
+    /** Starts the reads that waited for the first commit of this term. Called when the commit index advances. */
     void onCommitted() {
         List<Message.ReadIndex> reads = early;
         early = new ArrayList<>();
         reads.forEach(this::add);
     }
 
-    /** What a heartbeat carries: the newest round, or nothing when no read waits. */
+    /** Returns the context for a heartbeat: the number of the newest round, or an empty string if no read waits. */
     String heartbeatContext() {
         return waiting.isEmpty() ? "" : Long.toString(newestRound());
     }
 
-    /** @param context as the heartbeat had it */
+    /**
+     * Records a heartbeat response.
+     *
+     * @param context the context of the heartbeat that it answers
+     */
     void ack(long from, String context) {
         ackedRounds.merge(from, parse(context), Math::max);
         answerConfirmed();

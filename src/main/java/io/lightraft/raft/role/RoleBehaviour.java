@@ -7,9 +7,9 @@ import io.lightraft.raft.api.ProposeResult.Outcome;
 import java.util.List;
 
 /**
- * A node's behaviour in one role. An instance lives as long as the node stays in that role and term, so votes, transfers
- * and waiting reads end with it. Messages arrive here after {@code MessageDispatcher} has compared their term: they are of
- * the current one, or of none. A role ignores what it does not override.
+ * A node's behaviour in one role. An instance lives as long as the node stays in that role and term, so votes,
+ * transfers and waiting reads end with it. {@code MessageDispatcher} has already checked the term of each message: it
+ * is the current term, or 0. A role ignores what it does not override.
  */
 public abstract sealed class RoleBehaviour permits Follower, Candidate, Leader {
 
@@ -37,21 +37,21 @@ public abstract sealed class RoleBehaviour permits Follower, Candidate, Leader {
 
     public void onTimeoutNow() {}
 
-    /** {@code target} is to lead next (thesis §3.10). */
+    /** Asks to make {@code target} the next leader (thesis §3.10). */
     public void transferLeadership(long target) {}
 
-    /** This node can't do a leader's work. */
+    /** Gives up the leadership, because this node can't do a leader's work. */
     public void stepDown(String reason) {}
 
-    /** Whether this node's own removal stands in its log, so that nothing may be put behind it. */
+    /** Whether this leader's log contains its own removal, so that no entry may follow. */
     public boolean isLeaving() {
         return false;
     }
 
-    /** What this peer acknowledged is lost. */
+    /** Discards what a peer has acknowledged, because it has lost its data. */
     public void forgetProgress(long id) {}
 
-    /** Whether a membership change may be on its way that is not applied. */
+    /** Whether a membership change may still be in progress. */
     public boolean isConfChangePending() {
         return false;
     }
@@ -62,16 +62,16 @@ public abstract sealed class RoleBehaviour permits Follower, Candidate, Leader {
 
     public void reportSnapshot(long id, boolean success) {}
 
-    /** Entries with so many bytes of payload were applied, or a snapshot was installed. */
+    /** Called after entries with this much payload were applied, or a snapshot was installed. */
     void onApplied(long payloadBytes) {}
 
-    /** Another configuration is in force. */
+    /** Called after the configuration has changed. */
     void onConfigurationChanged() {}
 
-    /** Entries that the storage did not have in memory may be there now. */
+    /** Retries the sends that needed entries which the storage did not have in memory. */
     public void retryUnavailable() {}
 
-    /** The target of a transfer that is going on, else 0. */
+    /** Returns the target of the current leadership transfer, or 0 if there is none. */
     public long transferee() {
         return 0;
     }

@@ -70,7 +70,7 @@ public final class ServerState {
         }
     }
 
-    /** Leaves term, vote and timer as they are: it only asks (thesis §9.6). */
+    /** Starts a pre-vote. It is only a poll, so term, vote and timer stay as they are (thesis §9.6). */
     void becomePreCandidate(String reason) {
         Invariant.check(role != Role.LEADER, "a leader does not become a pre-candidate");
         Role from = role;
@@ -116,7 +116,7 @@ public final class ServerState {
         tracker.reset(config.id(), log.lastIndex());
     }
 
-    /** A message of this term's leader has come. */
+    /** Records a message from this term's leader, and restarts the election timer. */
     void follow(long leader) {
         timer.restart();
         leaderId = leader;
@@ -132,24 +132,24 @@ public final class ServerState {
         vote = candidate;
     }
 
-    /** Counts as a vote for a leader that is already elected. */
+    /** Records a vote for a leader that is already elected. */
     public void voteFor(long leader) {
         vote = leader;
     }
 
-    /** The apply worker has reached {@code index}; an older report changes nothing. */
+    /** Records that the apply worker has reached {@code index}. The applied index never goes back. */
     public void appliedTo(long index, long entryBytes, long payloadBytes) {
         log.appliedTo(Math.max(index, log.applied()), entryBytes);
         behaviour.onApplied(payloadBytes);
     }
 
-    /** The snapshot is installed, on disk and in the state machine. */
+    /** Records that a snapshot is installed, on disk and in the state machine. */
     public void snapshotInstalled(Snapshot snapshot) {
         log.unstable.stableSnapshotTo(snapshot.metadata().index());
         appliedTo(snapshot.metadata().index(), 0, 0);
     }
 
-    /** Whether it may campaign: a voter that is not about to be replaced by a snapshot. */
+    /** Whether this node may campaign: it is a voter, and has no snapshot waiting to be installed. */
     boolean isPromotable() {
         Progress self = tracker.progress(config.id());
         return self != null && !self.isLearner() && !log.hasPendingSnapshot();

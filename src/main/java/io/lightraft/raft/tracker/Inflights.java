@@ -13,13 +13,17 @@ public final class Inflights {
     private final Deque<Append> appends = new ArrayDeque<>();
     private long bytes;
 
-    /** @param maxBytes 0 for no limit */
+    /**
+     * Creates an empty window.
+     *
+     * @param maxBytes the limit on the payload in flight, 0 for no limit
+     */
     public Inflights(int maxMessages, long maxBytes) {
         this.maxMessages = maxMessages;
         this.maxBytes = maxBytes;
     }
 
-    /** An append up to {@code lastIndex} was sent; must not be called when {@link #isFull}. */
+    /** Records that an append up to {@code lastIndex} was sent. Must not be called when {@link #isFull}. */
     public void add(long lastIndex, long payloadBytes) {
         if (isFull()) {
             throw new IllegalStateException("cannot add to a full window");
@@ -28,14 +32,14 @@ public final class Inflights {
         bytes += payloadBytes;
     }
 
-    /** The peer has answered up to {@code index}: that append and all before it are no longer under way. */
+    /** Removes the appends up to {@code index}, which the peer has acknowledged. */
     public void freeUpTo(long index) {
         while (!appends.isEmpty() && appends.getFirst().lastIndex() <= index) {
             bytes -= appends.removeFirst().bytes();
         }
     }
 
-    /** Bytes may pass the limit by the last append that was let in. */
+    /** Whether a limit is reached. The last append that was added may exceed the byte limit. */
     public boolean isFull() {
         return appends.size() >= maxMessages || (maxBytes != 0 && bytes >= maxBytes);
     }

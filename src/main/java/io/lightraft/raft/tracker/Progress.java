@@ -17,22 +17,25 @@ public final class Progress {
     private long matchIndex;
     private long nextIndex;
 
-    /** The highest commit index sent to it: tells whether a newer one is worth a message of its own. */
+    /** The highest commit index sent to the peer. It decides whether a newer one is worth a message of its own. */
     private long sentCommit;
 
-    /** The index of the snapshot that is under way to it; 0 unless {@code state} is SNAPSHOT. */
+    /** The index of the snapshot being sent to the peer; 0 unless {@code state} is SNAPSHOT. */
     private long pendingSnapshot;
 
-    /** Whether it was heard from since the last check of the quorum. */
+    /** Whether the peer was heard from since the last quorum check. */
     private boolean recentActive;
 
-    /** Set by a probe, or by the append that filled the window; a heartbeat's answer lets one more through. */
+    /**
+     * Whether appends are paused, after a probe or because the window is full. A heartbeat response lets one more
+     * through.
+     */
     private boolean flowPaused;
 
     private boolean learner;
     private final Inflights inflights;
 
-    /** A peer of which nothing is known but where to try first. */
+    /** Creates the progress of a peer whose log is unknown. Probing starts at {@code nextIndex}. */
     public Progress(long nextIndex, Inflights inflights, boolean recentActive) {
         this.nextIndex = nextIndex;
         this.inflights = inflights;
@@ -51,12 +54,15 @@ public final class Progress {
         inflights = other.inflights;
     }
 
-    /** A copy that shares the window: {@code Configuration} works on copies, and only one of the two is used after it. */
+    /**
+     * Returns a copy that shares the in-flight window. That is safe for {@code Configuration}, as only one of the two
+     * is used afterwards.
+     */
     public Progress copy() {
         return new Progress(this);
     }
 
-    /** Probes from behind what is known to match, or from behind the snapshot that was delivered. */
+    /** Starts probing after the match index, or after the snapshot that was delivered. */
     public void becomeProbe() {
         long next = state == ProgressState.SNAPSHOT ? Math.max(matchIndex, pendingSnapshot) + 1 : matchIndex + 1;
         enter(ProgressState.PROBE);
@@ -76,7 +82,7 @@ public final class Progress {
         sentCommit = snapshotIndex;
     }
 
-    /** The peer lost what it had. It is probed from the beginning, once it answers. */
+    /** Resets the progress of a peer that has lost its data. Once it answers, it is probed from the beginning. */
     public void forget() {
         enter(ProgressState.PROBE);
         matchIndex = 0;
@@ -93,7 +99,7 @@ public final class Progress {
         inflights.clear();
     }
 
-    /** An append with so many entries, from {@code nextIndex} on, was sent. */
+    /** Records that an append was sent with this many entries, starting at {@code nextIndex}. */
     public void sentEntries(int entries, long payloadBytes) {
         if (state == ProgressState.SNAPSHOT) {
             throw new IllegalStateException("an append was sent to a peer that waits for a snapshot");
@@ -114,12 +120,15 @@ public final class Progress {
         sentCommit = commit;
     }
 
-    /** Whether to send this commit index can move the peer's own: not if all that it has was covered before. */
+    /**
+     * Whether sending this commit index could advance the peer's. It can't if the last one sent already covered all of
+     * the peer's entries.
+     */
     public boolean canBumpCommit(long commit) {
         return commit > sentCommit && sentCommit < nextIndex - 1;
     }
 
-    /** The peer has acknowledged up to {@code index}; false when that was known. */
+    /** Records that the peer has acknowledged up to {@code index}. Returns false if that was already known. */
     public boolean maybeUpdate(long index) {
         if (index <= matchIndex) {
             return false;
@@ -131,10 +140,11 @@ public final class Progress {
     }
 
     /**
-     * The peer has refused an append behind {@code rejected}: goes back to where it may match.
+     * Moves {@code nextIndex} back to where the logs may match, after the peer has rejected an append.
      *
+     * @param rejected the {@code prevLogIndex} of that append
      * @param matchHint the highest index at which the logs may agree
-     * @return false when the refusal is stale (doubled or out of order)
+     * @return false if the rejection is stale (duplicated or out of order)
      */
     public boolean maybeDecrease(long rejected, long matchHint) {
         if (state == ProgressState.REPLICATE) {
@@ -145,8 +155,8 @@ public final class Progress {
             sentCommit = Math.min(sentCommit, nextIndex - 1);
             return true;
         }
-        // Only one probe is under way at a time, so a rejection of any other index is old. A peer that rejects what it
-        // has acknowledged is probed again after the next heartbeat: at once, both would send in a tight loop.
+        // Only one probe is in flight at a time, so a rejection of any other index is stale. A peer that rejects what
+        // it has acknowledged is probed again after the next heartbeat. Probing at once would cause a tight loop.
         if (nextIndex - 1 != rejected || rejected == matchIndex) {
             return false;
         }
@@ -172,7 +182,7 @@ public final class Progress {
         flowPaused = false;
     }
 
-    /** The snapshot was not delivered, so probing does not go on from behind it. */
+    /** Forgets a snapshot that was not delivered, so that probing does not continue after it. */
     public void forgetPendingSnapshot() {
         pendingSnapshot = 0;
     }

@@ -2,10 +2,10 @@ package io.lightraft.raft.tracker;
 
 /** How a leader treats one peer's log. */
 public enum ProgressState {
-    /** Where the logs part is not known: one append at a time, until it is accepted. */
+    /** It is not known where the logs diverge. The leader sends one append at a time, until one is accepted. */
     PROBE,
-    /** The logs match up to here: appends are sent in a stream, without waiting. */
+    /** The logs match. The leader streams appends without waiting for responses. */
     REPLICATE,
-    /** The peer is behind the log's first entry: nothing is sent until its snapshot is settled. */
+    /** The peer needs entries that were compacted. It gets no appends until its snapshot has arrived or failed. */
     SNAPSHOT
 }

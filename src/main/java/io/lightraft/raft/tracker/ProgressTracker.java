@@ -47,7 +47,10 @@ public final class ProgressTracker {
         return new Progress(nextIndex, new Inflights(maxInflightMessages, maxInflightBytes), recentActive);
     }
 
-    /** Counts as active: it had no time to answer, and must not fail the check of the quorum. */
+    /**
+     * Creates the progress of a new member. It counts as active: it has had no time to answer, and must not fail the
+     * quorum check.
+     */
     public Progress newMember(long lastIndex) {
         return newProgress(Math.max(lastIndex, 1), true);
     }
@@ -60,22 +63,24 @@ public final class ProgressTracker {
         return voters;
     }
 
-    /** How far each member is, by id, ascending. */
+    /** Returns the progress of all members, sorted by id. */
     public SortedMap<Long, Progress> progress() {
         return progress;
     }
 
-    /** Null when {@code id} is no member. */
+    /** Returns a member's progress, or null if {@code id} is not a member. */
     public @Nullable Progress progress(long id) {
         return progress.get(id);
     }
 
-    /** The highest index that the voters have acknowledged; whether it may be committed depends on its term too. */
+    /**
+     * Returns the highest index that a quorum has acknowledged. Whether it may be committed also depends on its term.
+     */
     public long committedIndex() {
         return voters.committedIndex(matchIndex);
     }
 
-    /** Whether a majority of the voters was heard of lately. */
+    /** Whether a majority of the voters was heard from since the last quorum check. */
     public boolean isQuorumActive() {
         Map<Long, Boolean> active = new HashMap<>();
         progress.forEach((id, peer) -> {

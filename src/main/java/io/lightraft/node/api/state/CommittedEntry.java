@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A committed entry, as the state machine gets it.
  *
  * @param header null for an entry without a command: the first one of a leader, or a membership change
- * @param command the bytes behind the header, read-only; empty without a header
+ * @param command the bytes after the header, read-only; empty without a header
  * @param confState the membership after this entry if the entry changes it, else null
  * @param members the members' addresses after this entry if it changes the membership, else null
  */

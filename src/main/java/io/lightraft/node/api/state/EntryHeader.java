@@ -4,22 +4,22 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 
 /**
- * The bytes that the leader puts before each command when it appends it. All nodes take time and random numbers from here,
- * so that they compute the same. Incarnation, number and the entry's term identify the proposal.
+ * The bytes that the leader puts before each command when it appends it. All nodes take time and random numbers from
+ * here, so that they compute the same results. Incarnation, number and the entry's term identify the proposal.
  *
- * @param formatVersion of this header and the command behind it; a node stops at a version that it does not know
- * @param clockMillis the leader's clock when it appended the entry, in milliseconds since 1970 UTC. May be earlier than in
- *     the entry before, if another leader appended that, or if the leader's clock was set back
- * @param seed of all random numbers in the command
- * @param incarnation names the run of the process that proposed the command
- * @param number counts the proposals of that run within the entry's term
+ * @param formatVersion the format of this header and its command; a node stops at a version that it does not know
+ * @param clockMillis the leader's clock when it appended the entry, in milliseconds since 1970 UTC. May be earlier than
+ *     in the entry before, if another leader appended that, or if the leader's clock was set back
+ * @param seed the seed for all random numbers in the command
+ * @param incarnation identifies the run of the process that proposed the command
+ * @param number the sequence number of the proposal within that run and the entry's term
  */
 public record EntryHeader(int formatVersion, long clockMillis, long seed, UUID incarnation, long number) {
 
     public static final int FORMAT_VERSION = 1;
     public static final int BYTES = 1 + 8 + 8 + 16 + 8;
 
-    /** The data of an entry: this header, then the command as its origin encoded it. */
+    /** Returns the data of an entry: this header, then the command as its origin encoded it. */
     public byte[] prepend(byte[] command) {
         return ByteBuffer.allocate(BYTES + command.length)
                 .put((byte) formatVersion)
@@ -33,7 +33,7 @@ public record EntryHeader(int formatVersion, long clockMillis, long seed, UUID i
     }
 
     /**
-     * The header of an entry's data; the command is what follows its {@link #BYTES} bytes.
+     * Reads the header from an entry's data. The command starts after the first {@link #BYTES} bytes.
      *
      * @throws IllegalArgumentException when the data is too short or of another format version
      */

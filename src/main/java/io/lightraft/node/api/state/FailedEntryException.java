@@ -1,14 +1,18 @@
 package io.lightraft.node.api.state;
 
 /**
- * An entry could not be applied here for a reason of this machine's, such as too little memory. Nothing of it is left. Another
- * node may have applied it, so this is never its result.
+ * An entry could not be applied for a reason specific to this machine, such as too little memory. Its changes were
+ * rolled back. Another node may have applied the entry, so this failure is never the entry's result.
  */
 public final class FailedEntryException extends RuntimeException {
 
     private final long index;
 
-    /** @param reason in words, with what helps, and without a full stop at its end */
+    /**
+     * Creates the exception for the entry at {@code index}.
+     *
+     * @param reason what went wrong and what helps, without a final full stop
+     */
     public FailedEntryException(long index, String reason, Throwable cause) {
         super(reason, cause);
         this.index = index;

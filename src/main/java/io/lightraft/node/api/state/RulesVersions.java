@@ -5,21 +5,22 @@ import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 
 /**
- * Which versions of the rules a state machine knows for applying commands, and which is in force. A release that applies a
- * command differently adds a version, and all nodes switch to it at the same entry: the leader proposes that entry once all
- * members know the version. So nodes of different releases compute the same during a rolling upgrade.
+ * Which versions of the rules a state machine knows for applying commands, and which is in force. A release that
+ * applies a command differently adds a version, and all nodes switch to it at the same entry: the leader proposes that
+ * entry once all members know the version. So nodes of different releases compute the same results during a rolling
+ * upgrade.
  *
  * <p>Versions are counted from 1.
  *
  * @param newest the newest version that this release knows; it also knows all older ones
- * @param inForce the version after the last entry that was applied here. Any thread
- * @param raise gives the command that switches to a version; it does nothing when that or a newer one is in force, unless it
- *     is the first command of a new cluster, which begins by that version
- * @param isNew whether no command was applied yet. The first leader gives one at once, as until then the clusters that the
- *     same nodes have begun can't be told from each other. Any thread
+ * @param inForce the version after the last entry that was applied here. Thread-safe
+ * @param raise builds the command that switches to a version. The command does nothing if that version or a newer one
+ *     is in force, except as the first command of a new cluster, which then starts with that version
+ * @param isNew whether no command was applied yet. The first leader proposes one at once, because until then two
+ *     clusters started by the same nodes can't be told apart. Thread-safe
  */
 public record RulesVersions(int newest, IntSupplier inForce, IntFunction<byte[]> raise, BooleanSupplier isNew) {
 
-    /** For a state machine whose rules have never changed. */
+    /** The versions of a state machine whose rules have never changed. */
     public static final RulesVersions FIRST = new RulesVersions(1, () -> 1, version -> new byte[0], () -> false);
 }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 public interface StateFile {
 
     /**
-     * Copies the whole state, as of one index, while entries go on being applied. Any thread. The copy is not synced.
+     * Copies the whole state, as of one index, while entries go on being applied. The copy is not synced. Thread-safe.
      *
      * @param target a file that does not exist yet
      * @return the copy's index, term and members
@@ -16,25 +16,26 @@ public interface StateFile {
     StateMachine.AppliedEntry copyTo(Path target) throws IOException;
 
     /**
-     * Reads the index, term and members of a copy. Any thread.
+     * Reads the index, term and members of a copy. Thread-safe.
      *
      * @throws IOException when the copy is incomplete, or of a format that this release does not know
      */
     StateMachine.AppliedEntry inspect(Path copy) throws IOException;
 
     /**
-     * Replaces the state by a copy, which is moved. All connections to the old state are closed first. A crash in the middle
-     * leaves the old state or the new one, never a mixture. The apply worker's thread.
+     * Replaces the state by moving a copy into its place. All connections to the old state are closed first. A crash in
+     * the middle leaves the old state or the new one, never a mixture. Called on the apply worker's thread.
      *
      * @throws IOException when that failed: the node must stop
      */
     StateMachine.AppliedEntry replaceWith(Path copy) throws IOException;
 
     /**
-     * Writes the state to a new file, without the free pages that deleted rows have left. The apply worker's thread.
+     * Writes the state to a new file, without the free pages that deleted rows have left. Called on the apply worker's
+     * thread.
      *
      * @param target a file that does not exist yet
-     * @return the size of the present file in bytes
+     * @return the size of the current file in bytes
      * @throws IOException when that failed; the state itself is unharmed
      */
     default long rewriteTo(Path target) throws IOException {
@@ -42,7 +43,8 @@ public interface StateFile {
     }
 
     /**
-     * Tries to bring all applied entries to disk, so that the log can drop them. The apply worker's thread, between batches.
+     * Tries to sync all applied entries to disk, so that the log can drop them. Called on the apply worker's thread,
+     * between batches.
      *
      * @return false when an open read transaction prevented it; try again later
      */

@@ -22,13 +22,20 @@ public interface StateHashes {
         public void onContent(BiConsumer<Long, String> listener) {}
     };
 
-    /** The release of the database and the kind of processor, as another one may compute other results. */
+    /**
+     * Identifies the database release and the kind of processor. A node with a different engine may compute different
+     * results.
+     */
     String engine();
 
     /** The hash of what all entries up to this one did; null when it is not applied yet, or was applied too long ago. */
     @Nullable
     String runningHash(long index);
 
-    /** @param listener told an index and the hash of all content as of it, on a thread of the state machine */
+    /**
+     * Sets the listener for content hashes.
+     *
+     * @param listener gets an index and the hash of all content as of that index, on a thread of the state machine
+     */
     void onContent(BiConsumer<Long, String> listener);
 }

@@ -15,31 +15,28 @@ public interface StateMachine<R> {
     /** The index, term and members of the durable state; index 0 and no members when there is none yet. */
     AppliedEntry applied();
 
-    /**
-     * Writes the first state of a new cluster; on disk when it returns. There may be an earlier first state, which is
-     * replaced.
-     */
+    /** Writes the first state of a new cluster, replacing any earlier first state. It is on disk when this returns. */
     void bootstrap(AppliedEntry beginning);
 
     /**
      * Applies entries in order, in one transaction or several. Each transaction also saves the new {@link #applied()}.
      *
-     * @return one result per entry, in order; null for an entry without a command. There may be fewer than entries, but one at
-     *     least: then a later one failed, and the rest was not applied
-     * @throws FailedEntryException when none was applied, as the first ones can't be here. The state is as it was
+     * @return one result per entry, in order; null for an entry without a command. If a later entry fails, the list is
+     *     shorter, and the remaining entries were not applied. It has at least one result
+     * @throws FailedEntryException when the first entries can't be applied here. The state is unchanged
      * @throws RuntimeException when the node failed (not a statement), and must stop. Earlier entries may have been
-     *     applied, as {@link #applied()} tells
+     *     applied; {@link #applied()} shows how many
      */
     List<R> apply(List<CommittedEntry> batch);
 
-    /** Applies an entry as a write that failed, since no member can apply it. On disk when it returns. */
+    /** Records an entry as a failed write, because no member can apply it. That is on disk when this returns. */
     default R applyAsFailed(CommittedEntry entry) {
         throw new IllegalStateException("nothing fails here");
     }
 
     /**
-     * Aborts a running {@link #apply} because the node stops. That call rolls back and fails, and the next start applies the
-     * entries again. Any thread; called repeatedly until the call has failed.
+     * Aborts a running {@link #apply} because the node stops. That call rolls back and fails, and the next start
+     * applies the entries again. Called on any thread, repeatedly, until that call has failed.
      */
     default void interrupt() {}
 
@@ -48,7 +45,7 @@ public interface StateMachine<R> {
         return false;
     }
 
-    /** The versions of its rules that this machine knows. Any thread. */
+    /** Returns the versions of the rules that this state machine knows. May be called on any thread. */
     default RulesVersions rules() {
         return RulesVersions.FIRST;
     }
@@ -58,27 +55,33 @@ public interface StateMachine<R> {
         return StateHashes.NONE;
     }
 
-    /** A fingerprint of how this machine computes sin() and its like: another one may store other digits. Empty for none. */
+    /**
+     * Returns a fingerprint of how this machine computes sin() and similar functions, or an empty string if there is
+     * none. Another machine may get different digits.
+     */
     default String mathematics() {
         return "";
     }
 
-    /** @param waiter called when the disk is full. Set once, before anything else; without it the node fails then */
+    /**
+     * Sets the waiter that is called when the disk is full. Call it once, before any other method. Without a waiter, a
+     * full disk stops the node.
+     */
     default void onFullDisk(DiskSpaceWaiter waiter) {}
 
     /** Lets the apply worker wait until a full disk has free space again. */
     interface DiskSpaceWaiter {
 
         /**
-         * Blocks for a moment.
+         * Blocks for a moment before a failed write is retried.
          *
-         * @param what could not be written, for the log
+         * @param what describes what could not be written, for the log
          * @param first whether the write failed for the first time
          * @return true to try again, false when the node is stopping
          */
         boolean awaitDiskSpace(String what, boolean first);
 
-        /** The write has succeeded at last. */
+        /** Ends the wait. Called when the retried write has succeeded, or has failed for another reason. */
         void diskSpaceFound();
     }
 

@@ -1,9 +1,16 @@
 package io.lightraft.node.api.state;
 
-/** A committed entry that this node can't apply. It must stop, as skipping the entry would make its state differ. */
+/**
+ * Thrown for a committed entry that this node can't apply. The node must stop, as skipping the entry would make its
+ * state diverge.
+ */
 public final class UnappliableEntryException extends RuntimeException {
 
-    /** @param reason without a full stop */
+    /**
+     * Creates the exception for the entry at {@code index}.
+     *
+     * @param reason why it can't be applied, without a final full stop
+     */
     public UnappliableEntryException(long index, String reason, Throwable cause) {
         super(
                 "the entry at index " + index + " can't be applied: " + reason

@@ -1,4 +1,4 @@
-/** What a replica needs of the database that its entries are applied to, and what it gives to it. */
+/** The interface between a replica and the database that its entries are applied to. */
 @NullMarked
 package io.lightraft.node.api.state;
 
