@@ -23,21 +23,21 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
 /**
- * Entry point: starts the node, or all nodes, that {@code lightraft.toml} describes, unless the first argument is the name
- * of a command.
+ * The entry point. Runs the command that the first argument names. Without a command, starts one node or all nodes of
+ * {@code lightraft.toml}.
  */
 public final class Lightraft {
 
     private static final UnaryOperator<@Nullable String> SETTINGS =
             StartOptions.settings(System::getProperty, System::getenv);
 
-    /** Java keeps an address for 30 s otherwise, and a node that has moved is not found for as long. */
+    /** How long DNS answers are cached. With Java's default, a node that has moved can't be found for 30 s. */
     private static final String ADDRESS_SECONDS = "3";
 
     private Lightraft() {}
 
     public static void main(String[] args) throws Exception {
-        // Before anything is looked up.
+        // Must be set before the first DNS lookup.
         Security.setProperty("networkaddress.cache.ttl", ADDRESS_SECONDS);
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         List<String> words = List.of(args);
@@ -67,9 +67,9 @@ public final class Lightraft {
         }
     }
 
-    /** On a thread with room for SQLite's recursions, which the first one has not. */
+    /** Runs a command on a thread with a large stack: the main thread's is too small for SQLite's recursion. */
     private static int run(Callable<Integer> command) throws Exception {
-        // A command tells by itself what it does; the log of a node's parts would stand between.
+        // Commands print their own progress. The log output of a node's components would get mixed into it.
         LoggingSystem.get(Lightraft.class.getClassLoader()).setLogLevel(LoggingSystem.ROOT_LOGGER_NAME, LogLevel.WARN);
         FutureTask<Integer> task = new FutureTask<>(command);
         Thread thread = new Thread(null, task, "command", DaemonThreads.STACK_BYTES);

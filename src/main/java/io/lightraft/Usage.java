@@ -25,7 +25,11 @@ final class Usage {
 
     private Usage() {}
 
-    /** @param word the first of the command line: a command, or an option of a start */
+    /**
+     * Returns the help text for a command, or the general help.
+     *
+     * @param word the first argument: the name of a command, or a start option
+     */
     static String of(String word) {
         return switch (word) {
             case BackupCommand.NAME -> BackupCommand.USAGE;

@@ -1,4 +1,4 @@
-/** Lightraft's entry point. The packages below it and what they may know of each other: ARCHITECTURE.md. */
+/** Lightraft's entry point. ARCHITECTURE.md describes the subpackages and their allowed dependencies. */
 @NullMarked
 package io.lightraft;
 

@@ -7,7 +7,7 @@ import java.util.List;
  * application with an embedded node has properties and an actuator, so the words differ.
  */
 public enum HowTo {
-    /** Where the nodes are named. */
+    /** The setting that lists the nodes. */
     NAME_NODES("lightraft.toml", "lightraft.nodes"),
     NAME_SECRET("[cluster] secretFile", "lightraft.secret-file"),
     NAME_PASSWORD("[cluster] adminPasswordFile", "lightraft.admin-password-file"),
@@ -16,13 +16,13 @@ public enum HowTo {
     LET_LEAD("POST /admin/leader", "POST /actuator/lightraft/leader"),
     COMPARE("POST /admin/verify", "POST /actuator/lightraft/verify"),
     SKIP("POST /admin/skip", "POST /actuator/lightraft/skip"),
-    /** To be put behind the advice to add a member. */
+    /** A suffix for the advice to add a member. */
     UNLESS_COUNTED(", unless lightraft.toml has a count: then it does so itself", ""),
-    /** To be put behind the advice to leave nodes out where they are named. */
+    /** A suffix for the advice to remove nodes from the setting that lists them. */
     OR_COUNT(", or of its count,", ""),
     RECOVER("recover in docs/recovery.md", "docs/embedded.md#without-a-majority");
 
-    /** The starter's jar lacks the program that starts a server. */
+    /** Whether this is an embedded node. The starter's jar lacks the server's main class. */
     private static final boolean IN_APPLICATION = HowTo.class.getResource("/io/lightraft/Lightraft.class") == null;
 
     private final String server;
@@ -33,7 +33,10 @@ public enum HowTo {
         this.application = application;
     }
 
-    /** Indexes of nodes in the JSON of such a call. An actuator takes no lists. */
+    /**
+     * Formats node indexes for the JSON body of an advised call: a list, or a string for an actuator, which accepts no
+     * lists.
+     */
     public static String json(List<Integer> nodes) {
         return IN_APPLICATION ? "\"" + nodes.toString().replaceAll("[\\[\\] ]", "") + "\"" : nodes.toString();
     }

@@ -29,7 +29,7 @@ class BackupConfiguration {
 
     private static final Logger log = LoggerFactory.getLogger(BackupConfiguration.class);
 
-    /** Stopped by {@link NodeLifecycle}, before the log that it reads. */
+    /** The continuous backup, or null. {@link NodeLifecycle} stops it, before the log that it reads is closed. */
     @Bean(destroyMethod = "")
     @Nullable
     ContinuousBackup continuousBackup(

@@ -46,14 +46,14 @@ public final class CertificateWatch implements AutoCloseable {
         }
     }
 
-    /** The certificates by who sees them, {@code client} or {@code peer}. They are read anew, as files are replaced. */
+    /** Returns the certificates by port, {@code client} or {@code peer}. Not cached, as files may be replaced. */
     public Map<String, List<Validity>> validities() {
         Map<String, List<Validity>> validities = new TreeMap<>();
         ports.forEach((port, tls) -> validities.put(port, tls.validities()));
         return validities;
     }
 
-    /** Logs the warnings that are due. One call at a time, so that none comes twice. */
+    /** Logs the warnings that are due. Synchronized, so that no warning is logged twice. */
     synchronized void warn(Instant now) {
         validities().values().stream().flatMap(List::stream).distinct().forEach(validity -> {
             long left = validity.daysLeft(now);

@@ -27,9 +27,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Adds a node to the cluster when it starts and is no member yet, by the call that an operator would make. So a StatefulSet
- * grows by its number of replicas alone. This happens only if {@code lightraft.toml} describes all nodes by one pattern. A
- * node that is removed while it runs stays out until its next start.
+ * Adds a starting node to the cluster if it isn't a member yet, with the same call that an operator would make. So a
+ * StatefulSet grows just by raising its replica count. This happens only if {@code lightraft.toml} describes all nodes
+ * with one pattern. A node that is removed while it runs stays out until its next start.
  */
 final class ClusterJoin {
 
@@ -48,7 +48,9 @@ final class ClusterJoin {
     private final Thread thread;
     private String lastRefusal = "";
 
-    /** @param password of the first user; null where nobody has to log in */
+    /**
+     * @param password the first user's password; null if no login is required
+     */
     ClusterJoin(
             ClusterConfig cluster,
             NodeConfig node,
@@ -95,13 +97,13 @@ final class ClusterJoin {
         }
     }
 
-    /** @return whether this node is a member now, as the other one sees it */
+    /** Asks another node to add this one if needed. Returns whether this node is a member now, in that node's view. */
     private boolean ask(Member other) throws InterruptedException {
         try {
             HttpResponse<String> nodes =
                     send(request(other, "/nodes?nonvoters&ver=2").GET());
             if (nodes.statusCode() != 200) {
-                if (nodes.statusCode() < 500) { // such as a password that is not theirs
+                if (nodes.statusCode() < 500) { // a wrong password, for example
                     logAnswer(nodes);
                 }
                 return false;
@@ -133,7 +135,7 @@ final class ClusterJoin {
             log.info("this node was no member, and was added");
         } else if (!answer.body().equals(lastRefusal)) {
             lastRefusal = answer.body();
-            // Another one may just be taken in, or the leader is changing.
+            // These are temporary: another node is being added, or the leader is changing.
             boolean passes = answer.statusCode() == 409 || answer.statusCode() >= 500;
             log.atLevel(passes ? Level.INFO : Level.WARN)
                     .log("this node can't have itself added to the cluster yet: {}", lastRefusal);

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The beans behind the console: what it shows of this node and of the others. */
+/** The beans that supply the console with data on this node and the others. */
 @Configuration(proxyBeanMethods = false)
 class ConsoleConfiguration {
 
@@ -51,7 +51,7 @@ class ConsoleConfiguration {
                     Stream.of(quarantine.alarm(), transport.otherClusters())
                             .filter(Objects::nonNull)
                             .forEach(alarms::add);
-                    if (saved != null && backup != null && backup.knowsBest()) { // or each node would say the same
+                    if (saved != null && backup != null && backup.knowsBest()) { // or every node would repeat the alarm
                         saved.problems().forEach(alarm -> alarms.add("backup: " + alarm));
                     }
                     return new Findings(

@@ -41,8 +41,8 @@ public final class Launcher {
 
     private static final Logger log = LoggerFactory.getLogger(Launcher.class);
     /**
-     * Docker and others kill a process ten seconds after asking it to stop. A node that is still busy then loses no more
-     * than in a crash: nothing that was acknowledged.
+     * How long a stop waits for the nodes. Docker and others kill a process ten seconds after asking it to stop. A node
+     * that is still busy then loses no more than in a crash: nothing that was acknowledged.
      */
     private static final long STOP_SECONDS = 7;
 
@@ -53,17 +53,21 @@ public final class Launcher {
     private volatile boolean stopping;
     private volatile @Nullable ConfigurableApplicationContext process;
 
-    /** @param errors where the one line goes that says why nothing was started */
+    /**
+     * Creates a launcher.
+     *
+     * @param errors where to print the one-line reason if the start fails
+     */
     public Launcher(PrintStream errors) {
         this.errors = errors;
     }
 
     /**
-     * Starts what the command line asks for; returns when all of it is there. SQL is served before the actuator is, from
-     * the line "ready" in the log on.
+     * Starts the nodes that the command line asks for, and returns when they are fully up. A node serves SQL as soon as
+     * it logs "ready", before its actuator is up.
      *
-     * @param properties the system properties, null for one that is not set
-     * @return false when anything could not be started. All of it is stopped again then, and the reason printed
+     * @param properties looks up a system property; returns null if it is not set
+     * @return false if anything failed to start; then everything is stopped again and the reason is printed
      */
     public boolean start(String[] arguments, UnaryOperator<@Nullable String> properties) {
         try {
@@ -91,13 +95,16 @@ public final class Launcher {
         }
     }
 
-    /** Logs the console's address, once {@code /admin} is there: the page would have waited for it. */
+    /** Logs the console's address. Called once {@code /admin} is up, because the page would have to wait for it. */
     private static void nameConsole(ClusterConfig cluster, NodeConfig node) {
         String scheme = cluster.security().clientTls() == null ? "http" : "https";
         log.info("look at the cluster in a browser: {}://{}/", scheme, node.advertisedHttp());
     }
 
-    /** Spring's settings from the command line and {@code application.properties}. Sets up logging by them. */
+    /**
+     * Creates the context with Spring's settings from the command line and {@code application.properties}. This also
+     * sets up logging.
+     */
     private ApplicationContext settings(List<String> arguments) {
         ConfigurableApplicationContext context = new SpringApplicationBuilder(Settings.class)
                 .bannerMode(Banner.Mode.OFF)
@@ -113,14 +120,14 @@ public final class Launcher {
     @Configuration(proxyBeanMethods = false)
     static class Settings {
 
-        /** For a server only: an application has no {@code /admin} that could be asked. */
+        /** The console's pages. Only a server has them: an embedded node has no {@code /admin} for them to call. */
         @Bean
         ConsolePages consolePages() {
             return new ConsolePages();
         }
     }
 
-    /** Keeps the process alive, as all threads of nodes are daemons. */
+    /** Keeps the process alive, because all threads of the nodes are daemon threads. */
     private void stayAlive() {
         Thread thread = new Thread(
                 () -> {
@@ -136,8 +143,8 @@ public final class Launcher {
     }
 
     /**
-     * Stops all nodes at the same time. Returns when they have stopped, or after a while without them. One that is
-     * still starting ends with the process: it has no clients yet.
+     * Stops all nodes in parallel. Returns when they have stopped, or after a timeout. A node that is still starting
+     * just ends with the process: it has no clients yet.
      */
     public void stop() {
         stopping = true;
@@ -171,9 +178,10 @@ public final class Launcher {
     }
 
     /**
-     * SQL at a node that runs in this process, for Java programs beside it: see {@link io.lightraft.sql.SqlSession}.
+     * Returns the SQL engine of a node in this process, for Java code in the same JVM. See {@link
+     * io.lightraft.sql.SqlSession}.
      *
-     * @throws IllegalArgumentException when it does not run
+     * @throws IllegalArgumentException if that node does not run in this process
      */
     public SqlEngine engine(int node) {
         return running.stream()
@@ -210,14 +218,14 @@ public final class Launcher {
         try {
             context.getBean(HttpListener.class).startManagement(management);
         } catch (RuntimeException e) {
-            // A node that has failed meanwhile has said why.
+            // If the node has failed meanwhile, it has already reported why.
             if (!context.isClosed()) {
                 throw e;
             }
         }
     }
 
-    /** @return false when the step failed, which it has told then */
+    /** Runs a startup step. If it fails, prints the reason and returns false. */
     private boolean succeeds(NodeConfig node, Runnable step) {
         MDC.put("node", Integer.toString(node.index()));
         try {
@@ -231,7 +239,7 @@ public final class Launcher {
         }
     }
 
-    /** Closes a node that can't go on. With the last one the process ends, so that its supervisor sees it. */
+    /** Stops a node that has failed. If it was the last one, exits the process so that its supervisor notices. */
     private void end(NodeConfig failed) {
         Thread ender = new Thread(
                 () -> {
@@ -242,14 +250,14 @@ public final class Launcher {
                     }
                 },
                 "node-" + failed.index() + "-end");
-        // With a daemon the process could end by itself, with code 0, when the context's last thread has ended.
+        // If this were a daemon thread, the JVM could exit with code 0 as soon as the context's last thread ends.
         ender.setDaemon(false);
         ender.start();
     }
 
     private void reportFailure(Throwable failure, NodeConfig node) {
         if (stopping) {
-            // It was stopped while it started, which is no failure.
+            // Being stopped during startup is not a failure.
             return;
         }
         StartupFailure told = StartupFailure.of(failure, node);

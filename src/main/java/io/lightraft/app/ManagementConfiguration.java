@@ -38,14 +38,14 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.util.unit.DataSize;
 
-/** The actuator and {@code /admin}, in a context below the node's that starts when the node already serves. */
+/** The actuator and {@code /admin}. They live in a child context that starts once the node is serving. */
 @Configuration(proxyBeanMethods = false)
-// Beside an application's libraries, or those of the tests, Spring would look for a database of its own.
+// With an application's or the tests' libraries on the class path, Spring would try to configure a DataSource.
 @EnableAutoConfiguration(excludeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
 @Import({ActuatorConfiguration.class, AdminConfiguration.class})
 class ManagementConfiguration {
 
-    /** With less free space a node's health is down, as by Spring Boot's own default. */
+    /** With less free disk space a node's health is DOWN. This is also Spring Boot's default. */
     private static final int MIN_FREE_MEGABYTES = 10;
 
     @Bean
@@ -78,7 +78,7 @@ class ManagementConfiguration {
         return backup == null ? registry -> {} : new BackupMeters(backup);
     }
 
-    /** {@code backup} in /actuator/health: never down, as the node is as good without. */
+    /** {@code backup} in /actuator/health. Never DOWN, because the node works just as well without a backup. */
     @Bean
     HealthIndicator backupHealthIndicator(@Nullable ContinuousBackup backup) {
         return () -> {
@@ -97,7 +97,7 @@ class ManagementConfiguration {
         return new TransportMeters(transport::otherClusters);
     }
 
-    /** {@code otherClusters} in /actuator/health: never down, as who has a quorum goes on serving. */
+    /** {@code otherClusters} in /actuator/health. Never DOWN, because the side with a quorum keeps serving. */
     @Bean
     HealthIndicator otherClustersHealthIndicator(HttpTransport transport) {
         return () -> {
@@ -108,14 +108,14 @@ class ManagementConfiguration {
         };
     }
 
-    /** {@code diskSpace} in /actuator/health: of the disk with the data, not of the working directory. */
+    /** {@code diskSpace} in /actuator/health. Checks the disk with the data, not that of the working directory. */
     @Bean
     HealthIndicator diskSpaceHealthIndicator(SqliteStateMachine stateMachine) {
         return new DiskSpaceHealthIndicator(
                 Directories.of(stateMachine.file()).toFile(), DataSize.ofMegabytes(MIN_FREE_MEGABYTES));
     }
 
-    /** {@code certificates} in /actuator/health: never down, as a node whose certificate runs out tomorrow serves today. */
+    /** {@code certificates} in /actuator/health. Never DOWN: a certificate that expires tomorrow works today. */
     @Bean
     HealthIndicator certificatesHealthIndicator(CertificateWatch certificates) {
         return () -> {
@@ -135,7 +135,7 @@ class ManagementConfiguration {
         };
     }
 
-    /** {@code divergence} in /actuator/health: down in quarantine; an alarm alone is a detail. */
+    /** {@code divergence} in /actuator/health. DOWN in quarantine; a mere alarm is shown as a detail. */
     @Bean
     HealthIndicator divergenceHealthIndicator(Quarantine quarantine) {
         return () -> {

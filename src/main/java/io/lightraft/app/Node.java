@@ -23,7 +23,11 @@ public final class Node {
     private final NodeOptions options;
     private volatile @Nullable ConfigurableApplicationContext context;
 
-    /** @param config one of the cluster's */
+    /**
+     * Creates a node without starting it.
+     *
+     * @param config the configuration of one of the cluster's nodes
+     */
     public Node(ClusterConfig cluster, NodeConfig config, NodeOptions options) {
         this.cluster = cluster;
         this.config = config;
@@ -34,9 +38,7 @@ public final class Node {
         return config;
     }
 
-    /**
-     * Starts the node, and returns when its ports are open; it may know no leader yet. Throws what kept it from starting.
-     */
+    /** Starts the node and returns when its ports are open. It may not know a leader yet. Throws if it can't start. */
     public synchronized void start() {
         if (context != null) {
             return;
@@ -88,9 +90,9 @@ public final class Node {
         }
     }
 
-    /** One of the node's beans; each start makes new ones. Null when the node does not run, or has no such bean. */
+    /** Returns one of the node's beans, or null if it has no such bean or isn't running. Each start makes new beans. */
     public <T> @Nullable T part(Class<T> type) {
-        ConfigurableApplicationContext running = context; // without waiting for one that starts
+        ConfigurableApplicationContext running = context; // no lock: don't wait for a start in progress
         return running == null ? null : running.getBeanProvider(type).getIfAvailable();
     }
 

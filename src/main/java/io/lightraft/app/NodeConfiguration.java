@@ -6,11 +6,12 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /**
- * The beans of one node, from its disk up to its SQL: read the imported classes in their order. Each port has its own
- * configuration, as not every node opens all of them. Each node has a Spring context of its own, also when several share a
- * process; {@link Node} puts the {@link ClusterConfig}, the {@link NodeConfig} and the {@link NodeOptions} into it.
+ * The beans of one node, from its disk up to its SQL engine; read the imported classes in order. Each port has its own
+ * configuration, because not every node opens all ports. Each node has its own Spring context, even when several share
+ * a process. {@link Node} adds the {@link ClusterConfig}, the {@link NodeConfig} and the {@link NodeOptions} to it.
  *
- * <p>There is no auto-configuration here, which takes longer than all of the node: see {@link ManagementConfiguration}.
+ * <p>There is no auto-configuration here, because it takes longer than starting the whole node. See {@link
+ * ManagementConfiguration}.
  */
 @Configuration(proxyBeanMethods = false)
 @Import({

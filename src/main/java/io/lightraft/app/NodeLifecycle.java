@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
-/** Starts a node once all of its parts are there, and stops it while its clients are still answered. */
+/** Starts a node once all its beans exist, and stops it in an order that lets clients get their answers. */
 final class NodeLifecycle implements SmartLifecycle {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
-    /** How long a stop waits for the backup, unless another node led before and leads still. */
+    /** How long a stop waits for the last save of the backup. A follower leaves that save to the leader. */
     private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(2);
     /** How long a read may still run when the node is told to stop. */
     private static final long READ_GRACE_SECONDS = 3;
@@ -37,7 +37,7 @@ final class NodeLifecycle implements SmartLifecycle {
     private final @Nullable ContinuousBackup backup;
     private volatile boolean running;
 
-    /** Listeners are null where the node has no such port. */
+    /** A listener is null if the node doesn't open that port. */
     NodeLifecycle(
             HttpTransport transport,
             Replica<?> replica,
@@ -83,7 +83,7 @@ final class NodeLifecycle implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        // The http port waits for its requests at the end, and a long query would keep it for minutes.
+        // The http port waits for its requests at the end of the stop. A long query would hold it up for minutes.
         CompletableFuture.delayedExecutor(READ_GRACE_SECONDS, TimeUnit.SECONDS).execute(readers::close);
         if (httpListener != null) {
             httpListener.stopAccepting();
@@ -91,7 +91,7 @@ final class NodeLifecycle implements SmartLifecycle {
         if (backup != null) {
             backup.prepareStop();
         }
-        // While this node still answers: its clients' writes go on under the next leader.
+        // Transfer leadership while this node still answers, so that its clients' writes finish under the next leader.
         replica.handOver();
         try {
             if (queryListener != null) {

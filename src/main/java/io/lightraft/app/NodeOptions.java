@@ -8,14 +8,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 
 /**
- * What a program gives a node that it starts: memory, ports, and whom to tell of a failure.
+ * What a program gives to a node that it starts: memory, ports, and a failure callback.
  *
- * @param heapBytes how much of the heap is the node's
- * @param requests the part of it that long requests may take, which nodes of one process share
- * @param ports which of its ports it opens
+ * @param heapBytes the node's share of the heap
+ * @param requests the memory for large requests, shared by all nodes of a process
+ * @param ports the ports that the node opens
  * @param mayUpgrade see {@link io.lightraft.node.api.ReplicaConfig#mayUpgrade}
- * @param onFailure called once when the node can't go on by itself, on one of its threads; must not wait for it to end
- * @param parent of the context that the node's parts live in; null for none
+ * @param onFailure called once, on one of the node's threads, when the node can't continue; must not wait for the node
+ *     to stop
+ * @param parent the parent of the node's Spring context, or null
  */
 public record NodeOptions(
         long heapBytes,

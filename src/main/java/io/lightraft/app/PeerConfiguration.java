@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The beans by which a node talks to the others. */
+/** The beans that a node uses to talk to the other nodes. */
 @Configuration(proxyBeanMethods = false)
 class PeerConfiguration {
 

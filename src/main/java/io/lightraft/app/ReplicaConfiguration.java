@@ -86,7 +86,7 @@ class ReplicaConfiguration {
         return new DiskSpaceMonitor(node.index(), disks, driver.minFreeBytes(), replica::lost, replica::lowOnDisk);
     }
 
-    /** What the HTTP interface and the actuator show of this node. */
+    /** Supplies this node's status to the HTTP interface and the actuator. */
     @Bean
     Supplier<ReplicaStatus> status(Replica<List<StatementResult>> replica) {
         return replica::status;

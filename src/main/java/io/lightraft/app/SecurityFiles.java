@@ -25,7 +25,7 @@ final class SecurityFiles {
 
     private SecurityFiles() {}
 
-    /** @return null when the nodes trust whoever reaches them */
+    /** Returns the TLS setup between nodes, or null if nodes trust whoever connects. */
     static @Nullable Tls peerTls(SecurityConfig security) {
         String secretFile = security.secretFile();
         return secretFile == null
@@ -35,12 +35,12 @@ final class SecurityFiles {
                         () -> Tls.of(Files.readString(Path.of(secretFile)).strip()));
     }
 
-    /** @return null when clients connect without encryption */
+    /** Returns the TLS setup for clients, or null if clients connect without encryption. */
     static @Nullable Tls clientTls(SecurityConfig security) {
         return ofFiles("[clientTls]", security.clientTls());
     }
 
-    /** @return null when there is no first user */
+    /** Returns the first user's password, or null if none is configured. */
     static @Nullable String adminPassword(SecurityConfig security) {
         String file = security.adminPasswordFile();
         if (file == null) {

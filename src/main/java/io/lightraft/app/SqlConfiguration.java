@@ -44,7 +44,7 @@ class SqlConfiguration {
                 cluster.driver().minFreeBytes());
     }
 
-    /** Statements of transactions wait for others, so they get threads of their own. */
+    /** The threads for statements in transactions. They have their own pool, because they wait for each other. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService transactionThreads(NodeConfig node) {
         return Executors.newCachedThreadPool(new DaemonThreads(node.index(), "transaction"));

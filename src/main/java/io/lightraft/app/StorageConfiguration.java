@@ -18,8 +18,8 @@ import org.springframework.context.annotation.Configuration;
 /**
  * The beans for a node's data on disk: the Raft log, the SQLite database that the log is applied to, and snapshots.
  *
- * <p>The log is opened first, as it holds the lock that keeps a second process out. So all others ask for it, though
- * they don't use it.
+ * <p>The log must be opened first, because it holds the lock that keeps a second process out. That is why the other
+ * beans depend on it without using it.
  */
 @Configuration(proxyBeanMethods = false)
 class StorageConfiguration {
@@ -30,7 +30,7 @@ class StorageConfiguration {
     @Bean
     DurableLog durableLog(ClusterConfig cluster, NodeConfig node, NodeOptions options) {
         LogIdentity identity = new LogIdentity(cluster.name(), Integer.toString(node.index()));
-        // What the log keeps in memory is on the disk as well, so a small heap needs no more than a part of it.
+        // The log's cache only duplicates what is on disk, so it can shrink to fit a small heap.
         long cacheBytes = Math.min(DurableLogOptions.DEFAULTS.cacheBytes(), options.heapBytes() / CACHES_PER_HEAP);
         return DurableLog.open(
                 cluster.driver().log(node.index()), identity, DurableLogOptions.DEFAULTS.withCacheBytes(cacheBytes));

@@ -35,13 +35,21 @@ public final class TrainingRun {
     private final PrintStream errors;
     private final long seconds;
 
-    /** @param arguments for how many seconds it is to work hard; none for as short as it can be */
+    /**
+     * Creates the command.
+     *
+     * @param arguments the number of seconds to run under load; empty for the shortest possible run
+     */
     public TrainingRun(PrintStream errors, List<String> arguments) {
         this.errors = errors;
         this.seconds = arguments.isEmpty() ? 0 : Long.parseLong(arguments.get(0));
     }
 
-    /** @return the exit code: 1 when it failed, with the reason printed */
+    /**
+     * Runs the training.
+     *
+     * @return the exit code: 0 on success, or 1 with the reason printed
+     */
     public int run() throws IOException {
         Path directory = Files.createTempDirectory("lightraft-train-");
         Launcher launcher = new Launcher(errors);
@@ -72,7 +80,7 @@ public final class TrainingRun {
         }
     }
 
-    /** Sends requests such as applications send. */
+    /** Sends typical application requests until the time is up. */
     private static void use(String url, long endNanos) {
         try {
             do {
@@ -107,7 +115,7 @@ public final class TrainingRun {
         }
     }
 
-    /** @param body empty for a GET */
+    /** Sends a POST with this body, or a GET if the body is empty. */
     private static void send(String url, String body) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(url).toURL().openConnection();
@@ -115,7 +123,7 @@ public final class TrainingRun {
             connection.setDoOutput(true);
             connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
         }
-        // To its end, so that the connection is used again.
+        // Read the whole response, so that the connection is reused.
         try (InputStream answer = connection.getInputStream()) {
             answer.transferTo(OutputStream.nullOutputStream());
         }

@@ -2,12 +2,12 @@
  * How a process starts and stops. In reading order:
  *
  * <ol>
- * <li>{@link io.lightraft.app.Launcher}: reads the command line and {@code lightraft.toml}, looks whether ports and
+ * <li>{@link io.lightraft.app.Launcher}: reads the command line and {@code lightraft.toml}, checks that ports and
  *     directories can be used ({@code Preflight}), then starts the nodes.
  * <li>{@link io.lightraft.app.Node}: one node, with a Spring context of its own.
- * <li>{@link io.lightraft.app.NodeConfiguration}: what is in such a context.
- * <li>{@code NodeLifecycle}: what happens once everything is there, and in which order it stops.
- * <li>{@code ManagementConfiguration}: what comes when the node already serves.
+ * <li>{@link io.lightraft.app.NodeConfiguration}: the beans in that context.
+ * <li>{@code NodeLifecycle}: the order in which the parts start and stop.
+ * <li>{@code ManagementConfiguration}: what starts once the node is serving.
  * </ol>
  */
 @NullMarked

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * The {@code [backup]} block.
  *
  * @param to a folder, or {@code s3://BUCKET/PREFIX}
- * @param endpoint of a store that is not Amazon's
- * @param region of the bucket
- * @param intervalSeconds what may be missing after all machines are lost
- * @param keepDays for how long a restore to any moment is possible; 0 for ever
- * @param keyFile encrypts the backup
+ * @param endpoint the address of an S3-compatible store that is not Amazon's
+ * @param region the bucket's region
+ * @param intervalSeconds the time between saves, and so how much may be missing if all machines are lost
+ * @param keepDays how far back a point-in-time restore is possible; 0 means forever
+ * @param keyFile the file with the encryption key, or null for no encryption
  */
 public record BackupConfig(
         String to,

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of {@code lightraft.toml}, checked.
+ * The validated content of {@code lightraft.toml}.
  *
- * @param file its name, for messages
- * @param name the cluster's; nodes of another name are refused
- * @param nodes by index, at least one
- * @param pattern of these and of later nodes; null where each has a block of its own
+ * @param file the file's name, for messages
+ * @param name the cluster's name; nodes with another cluster name are refused
+ * @param nodes the nodes by index; never empty
+ * @param pattern the pattern that describes these nodes and future ones; null if each node has its own block
  */
 public record ClusterConfig(
         String file,
@@ -32,7 +32,7 @@ public record ClusterConfig(
         nodes = List.copyOf(nodes);
     }
 
-    /** The same with a node whose number is beyond {@code count}: one that is added to the cluster later. */
+    /** Returns this configuration, extended up to the given node if that node is beyond {@code count}. */
     public ClusterConfig including(NodeConfig node) {
         if (pattern == null || node.index() < nodes.size()) {
             return this;
@@ -46,7 +46,7 @@ public record ClusterConfig(
         return nodes.stream().map(NodeConfig::member).toList();
     }
 
-    /** All names and addresses by which the http ports may be known. */
+    /** Returns all host names and addresses that clients may use for the http ports. */
     public List<String> httpHosts() {
         return Stream.concat(
                         nodes.stream()
@@ -56,7 +56,7 @@ public record ClusterConfig(
                 .toList();
     }
 
-    /** The limits that a new database begins with. An existing one has its own. */
+    /** The limits that a new database starts with. An existing database keeps its own. */
     public ClusterLimits seed() {
         return limits.ofCluster(driver.foreignKeys());
     }

@@ -59,7 +59,11 @@ public final class ConfigFile {
         }
     }
 
-    /** @param file what messages call it */
+    /**
+     * Parses and validates the content of a file.
+     *
+     * @param file the file's name, for messages
+     */
     static ClusterConfig parse(String file, String content) {
         String text = content.startsWith("\uFEFF") ? content.substring(1) : content;
         CountingReader reader = new CountingReader(text);
@@ -72,7 +76,7 @@ public final class ConfigFile {
         }
     }
 
-    /** Blocks as maps, which Jackson makes records of. */
+    /** Converts the parser's blocks to plain maps, which Jackson can turn into a tree. */
     private static Object plain(Object value) {
         if (value instanceof UnmodifiableConfig block) {
             Map<String, Object> values = new LinkedHashMap<>();
@@ -84,7 +88,10 @@ public final class ConfigFile {
                 : value;
     }
 
-    /** The line of each block and key, which the parser doesn't tell: {@code limits}, {@code nodes[1].rpcBindPort}. */
+    /**
+     * Finds the line number of each block and key, which the parser doesn't provide. The map's keys look like {@code
+     * limits} or {@code nodes[1].rpcBindPort}.
+     */
     private static Map<String, Integer> lines(String text) {
         Map<String, Integer> lines = new HashMap<>();
         String block = "";
@@ -112,7 +119,7 @@ public final class ConfigFile {
         TomlBlock cluster = block("cluster");
         ClusterBlock keys = cluster.read(new ClusterBlock("", null, false, null, false));
         String name = keys.name();
-        // It travels in HTTP headers.
+        // The name is sent in HTTP headers.
         if (!name.matches("[\\x21-\\x7e]([\\x20-\\x7e]{0,62}[\\x21-\\x7e])?")) {
             throw cluster.wrong("name", "must be 1 to 64 printable ASCII characters");
         }
@@ -198,7 +205,7 @@ public final class ConfigFile {
         return new TomlBlock(root.file(), root.lines(), name, values);
     }
 
-    /** The parser's failures don't tell the line; it is the one that was read last. */
+    /** Counts the lines read. The parser's errors have no line number, but they are on the last line read. */
     private static final class CountingReader extends StringReader {
 
         private int line = 1;

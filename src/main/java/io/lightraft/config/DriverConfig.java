@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 /**
  * The {@code [driver]} block.
  *
- * @param name the database; SQLite is the only one
- * @param pathPrefix what the names of a node's files begin with, relative to the working directory
- * @param minFreeBytes with less free on the disk a node takes no writes
- * @param foreignKeys whether a new cluster enforces them
+ * @param name the database engine; SQLite is the only one
+ * @param pathPrefix the path prefix of a node's files, relative to the working directory
+ * @param minFreeBytes with less free disk space than this, a node refuses writes
+ * @param foreignKeys whether a new cluster enforces foreign keys
  */
 public record DriverConfig(
         String name, String pathPrefix, @Range(min = 0) int minFreeBytes, boolean foreignKeys) {
@@ -21,7 +21,7 @@ public record DriverConfig(
     /** The defaults. The free space is enough for two segments of the log, and for SQLite to go on for a while. */
     static final DriverConfig DEFAULT = new DriverConfig("", "", 64 << 20, false);
 
-    /** The defaults with another prefix. */
+    /** Returns the defaults with the given path prefix. */
     public static DriverConfig in(Path pathPrefix) {
         return new DriverConfig("sqlite", pathPrefix.toString(), DEFAULT.minFreeBytes, DEFAULT.foreignKeys);
     }
@@ -46,7 +46,7 @@ public record DriverConfig(
         return Path.of(pathPrefix + "-" + nodeIndex + ".snapshots");
     }
 
-    /** All files that a node has so far, with what is in its directories. */
+    /** Returns the node's existing files and directories, including everything in those directories. */
     public List<Path> existing(int nodeIndex) throws IOException {
         Path database = database(nodeIndex);
         List<Path> existing = new ArrayList<>();
@@ -66,7 +66,7 @@ public record DriverConfig(
         return existing;
     }
 
-    /** The directory of all these files. */
+    /** The directory that holds the data files of the nodes. */
     public Path directory() {
         Path parent = Path.of(pathPrefix + "-0.sqlite").getParent();
         return parent == null ? Path.of(".") : parent;

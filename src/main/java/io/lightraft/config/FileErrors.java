@@ -9,7 +9,10 @@ public final class FileErrors {
 
     private FileErrors() {}
 
-    /** Many exceptions of the file system have a bare path as their message, and say what is wrong by their class. */
+    /**
+     * Returns a readable reason for a failure. Many file system exceptions have only a path as their message, and their
+     * class says what is wrong.
+     */
     public static String reason(Throwable failure) {
         if (failure instanceof AccessDeniedException denied) {
             return "no permission for " + denied.getFile();
@@ -22,8 +25,9 @@ public final class FileErrors {
     }
 
     /**
-     * To be added to "can't be used": Java takes the encoding of file names from the locale, once for each process, and
-     * containers and cron have none, so that only ASCII is left. Empty when that is not what is wrong.
+     * Returns advice to append to an error message if the locale can't encode this file name, or else "". Java takes
+     * the encoding of file names from the locale at startup. Containers and cron have no locale, which leaves only
+     * ASCII.
      */
     public static String remedy(String name) {
         boolean ascii = name.chars().allMatch(character -> character < 0x80);

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The {@code [http]} block: who may use the http port from a browser.
  *
- * @param allowedOrigins of web pages, as browsers name them: {@code https://app.example}
- * @param allowedHosts names by which clients know this file's nodes, besides those that the nodes' blocks have
+ * @param allowedOrigins the origins of web pages, as browsers send them: {@code https://app.example}
+ * @param allowedHosts host names that clients use for the nodes, besides those in the {@code [[nodes]]} blocks
  */
 public record HttpConfig(List<String> allowedOrigins, List<String> allowedHosts) {
 

@@ -6,18 +6,18 @@ import io.lightraft.sql.transaction.TransactionLimits;
 /**
  * The {@code [limits]} block: how long and how heavy statements and requests may be.
  *
- * @param lineBytes the longest statement of an nc session, comments within it included
- * @param statementBytes the longest SQL statement, however it comes
+ * @param lineBytes the longest statement of an nc session, including the comments in it
+ * @param statementBytes the longest SQL statement, from any kind of client
  * @param requestBytes the longest body of an HTTP request
- * @param sessions nc sessions at once, per node
+ * @param sessions the most nc sessions at once, per node
  * @param valueBytes the longest text or blob, and the longest row
- * @param returnedBytes of all rows that one write returns
- * @param steps of SQLite's virtual machine that one write may take as an entry of the log; a heavier one is run as a
- *     transaction first
+ * @param returnedBytes the largest total size of the rows that one write returns
+ * @param steps the most steps of SQLite's virtual machine that one write may take as a log entry; a heavier write is
+ *     run as a transaction first
  * @param keyLifetimeMs how long an idempotency key is remembered
- * @param timeoutMs how long a statement may wait for its result, where the client does not say
- * @param slowStatementMs what takes longer is logged; 0 for nothing
- * @param transactionIdleMs and the following: see {@link TransactionLimits}
+ * @param timeoutMs how long a statement may wait for its result, unless the client sets a timeout
+ * @param slowStatementMs statements that take longer are logged; 0 turns this off
+ * @param transactionIdleMs for this and the remaining components, see {@link TransactionLimits}
  */
 public record Limits(
         @Range(min = 1024, max = MAX_BYTES) int lineBytes,
@@ -36,7 +36,7 @@ public record Limits(
         @Range int workMs,
         @Range(min = 1024, max = MAX_BYTES) int transactionBytes) {
 
-    @SuppressWarnings("UnusedVariable") // of the annotations above
+    @SuppressWarnings("UnusedVariable") // the annotations above use it
     private static final int MAX_BYTES = 1 << 30;
 
     public static final Limits DEFAULT = new Limits(
@@ -56,7 +56,7 @@ public record Limits(
             (int) TransactionLimits.DEFAULT.workMillis(),
             (int) TransactionLimits.DEFAULT.recordedBytes());
 
-    /** The limits that decide about results, which a new database keeps for all nodes. */
+    /** Returns the limits that affect results. A new database stores them, so that all nodes use the same. */
     ClusterLimits ofCluster(boolean foreignKeys) {
         return new ClusterLimits(steps, returnedBytes, statementBytes, valueBytes, keyLifetimeMs, foreignKeys);
     }

@@ -3,7 +3,7 @@ package io.lightraft.config;
 import io.lightraft.node.api.HostPort;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code [[nodes]]} block as the user wrote it, before defaults and checks make a {@link NodeConfig} of it. */
+/** A {@code [[nodes]]} block as the user wrote it. Defaults and checks turn it into a {@link NodeConfig}. */
 record NodeBlock(
         String clientBindAddress,
         @Range(max = HostPort.MAX_PORT) int clientBindPort,

@@ -12,10 +12,12 @@ final class NodeBlocks {
 
     private static final int MAX_LABEL_LENGTH = 63;
 
-    /** @param pattern null where each node has a block */
+    /**
+     * @param pattern null if each node has its own block
+     */
     record Nodes(List<NodeConfig> nodes, @Nullable NodePattern pattern) {}
 
-    /** A port that a node listens on, and the key that says so. */
+    /** A port that a node listens on, and the key that sets it. */
     private record Port(TomlBlock block, NodeConfig node, String key, HostPort at) {
 
         boolean clashesWith(Port other) {
@@ -122,7 +124,11 @@ final class NodeBlocks {
         return new HostPort(host, port);
     }
 
-    /** @param text an address, or address:port where it is mapped to another port; null when it is the bound one */
+    /**
+     * Returns the address at which others reach a port.
+     *
+     * @param text a host, or host:port if the port is mapped to another one; null to use the bound address
+     */
     private static HostPort advertised(TomlBlock block, String key, @Nullable String text, HostPort bound) {
         if (text == null) {
             return bound;

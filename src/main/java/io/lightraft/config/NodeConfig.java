@@ -6,10 +6,10 @@ import io.lightraft.node.api.Member;
 /**
  * A {@code [[nodes]]} block: what the node listens on, and where others reach it.
  *
- * @param index counts the blocks of the file from 0
- * @param client what nc connects to
- * @param rpc what other nodes connect to
- * @param http SQL over HTTP, admin, actuator
+ * @param index the position of the block in the file, from 0
+ * @param client the bind address for nc
+ * @param rpc the bind address for other nodes
+ * @param http the bind address for SQL over HTTP, admin and actuator
  * @param advertisedRpc where peers reach {@code rpc}; never a wildcard in a cluster of several nodes
  * @param advertisedHttp where others reach {@code http}
  */
@@ -21,7 +21,7 @@ public record NodeConfig(
         return new Member(index, text(reachableClient), text(advertisedRpc), text(advertisedHttp));
     }
 
-    /** Empty for a port that the node doesn't open, as within an application. */
+    /** Formats an address. Returns "" for a port that the node doesn't open, as in an embedded node. */
     private static String text(HostPort at) {
         return at.port() == 0 ? "" : at.toString();
     }

@@ -5,11 +5,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes many nodes at once, whose host names differ by a number only, as in a StatefulSet. So it also covers nodes that
+ * Describes many nodes at once whose host names differ only by a number, as in a StatefulSet. It also covers nodes that
  * are added to the cluster later.
  *
- * @param host the name of each node's machine, with {@value #NUMBER} where the node's index belongs
- * @param client and the following: what each listens on
+ * @param host the host name of each node, with {@value #NUMBER} in place of the node's index
+ * @param client the bind address for nc on every node; {@code rpc} and {@code http} likewise
  */
 public record NodePattern(String host, HostPort client, HostPort rpc, HostPort http) {
 
@@ -29,9 +29,9 @@ public record NodePattern(String host, HostPort client, HostPort rpc, HostPort h
     }
 
     /**
-     * The node of a machine; null when its name doesn't fit.
+     * Returns the node that runs on a machine, or null if the machine's name doesn't match the pattern.
      *
-     * @param machine its whole name, or the part before the first dot
+     * @param machine the full host name, or the part before the first dot
      */
     public @Nullable NodeConfig ofMachine(String machine) {
         String name = machine.toLowerCase(Locale.ROOT);
@@ -42,7 +42,7 @@ public record NodePattern(String host, HostPort client, HostPort rpc, HostPort h
         return digits == null ? null : node(Integer.parseInt(digits));
     }
 
-    /** The digits in a name where the pattern has the number; null if the name doesn't fit. */
+    /** Returns the digits that a name has in place of the pattern's number, or null if the name doesn't match. */
     private static @Nullable String digits(String name, String pattern) {
         int at = pattern.indexOf(NUMBER);
         String end = at < 0 ? "" : pattern.substring(at + NUMBER.length());

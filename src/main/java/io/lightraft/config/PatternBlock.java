@@ -2,7 +2,7 @@ package io.lightraft.config;
 
 import io.lightraft.node.api.HostPort;
 
-/** A {@code [[nodes]]} block with {@code count}, as the user wrote it. A {@link NodePattern} is made of it. */
+/** A {@code [[nodes]]} block with {@code count}, as the user wrote it. It becomes a {@link NodePattern}. */
 record PatternBlock(
         @Range(max = NodePattern.MAX_NODES) int count,
         String host,
@@ -15,7 +15,7 @@ record PatternBlock(
 
     private static final String ALL_ADDRESSES = "0.0.0.0";
 
-    /** Each node has a machine of its own, where the others have to reach it. */
+    /** The defaults. Ports bind to all addresses, because each node has its own machine and must be reachable. */
     static final PatternBlock DEFAULT =
             new PatternBlock(0, "", ALL_ADDRESSES, 0, ALL_ADDRESSES, 0, ALL_ADDRESSES, NodeBlock.FIRST_HTTP_PORT);
 }

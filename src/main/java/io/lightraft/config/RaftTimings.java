@@ -1,9 +1,10 @@
 package io.lightraft.config;
 
 /**
- * The {@code [raft]} block; {@link io.lightraft.node.api.ReplicaConfig} turns times into ticks.
+ * The {@code [raft]} block. {@link io.lightraft.node.api.ReplicaConfig} turns its times into ticks.
  *
- * @param logEntries that stay in the log for followers that lag; one that is further behind gets a snapshot
+ * @param logEntries how many entries stay in the log for lagging followers; a follower that is further behind gets a
+ *     snapshot
  */
 public record RaftTimings(
         @Range int heartbeatIntervalMs,

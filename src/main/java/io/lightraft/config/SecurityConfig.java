@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of {@code lightraft.toml} for encryption and logins.
  *
- * @param peerTls {@code [peerTls]}: certificates by which nodes know each other
- * @param secretFile {@code [cluster] secretFile}, which does the same for those who have no authority for certificates
- * @param insecurePeers whether neither is wanted, though other machines can reach the rpc ports
+ * @param peerTls {@code [peerTls]}: the certificates with which nodes authenticate each other
+ * @param secretFile {@code [cluster] secretFile}: a shared secret for the same purpose, for users without a CA
+ * @param insecurePeers whether to run with neither, although other machines can reach the rpc ports
  * @param clientTls {@code [clientTls]}: the certificate of the ports that clients use
  * @param adminPasswordFile {@code [cluster] adminPasswordFile}: the password of the first user
- * @param insecureClients whether nobody has to log in, though other machines can reach the ports
+ * @param insecureClients whether to run without logins, although other machines can reach the client ports
  */
 public record SecurityConfig(
         @Nullable TlsFiles peerTls,

@@ -12,15 +12,16 @@ import tools.jackson.databind.JsonNode;
 /**
  * A block of {@code lightraft.toml}, which can be read into a record: each component is a key.
  *
- * @param file its name, for messages
- * @param lines where each block and key of the file stands
- * @param name as in {@code limits} or {@code nodes[1]}
+ * @param file the file's name, for messages
+ * @param lines the line number of each block and key in the file
+ * @param name the block's name, such as {@code limits} or {@code nodes[1]}
  */
 record TomlBlock(String file, Map<String, Integer> lines, String name, JsonNode values) {
 
     /**
-     * @param defaults what is taken for keys that are left out. An empty text and 0 are none: such a key must be
-     *     there
+     * Reads and validates the block as a record of the same type as the defaults.
+     *
+     * @param defaults the values for keys that are left out; a default of "" or 0 marks a key as required
      */
     <T extends Record> T read(T defaults) {
         List<RecordComponent> keys = List.of(defaults.getClass().getRecordComponents());
@@ -41,7 +42,7 @@ record TomlBlock(String file, Map<String, Integer> lines, String name, JsonNode 
 
     StartupException wrong(String key, String what) {
         String place = name.isEmpty() ? key : name + "." + key;
-        // A key that is left out is told with the line of its block.
+        // A missing key is reported with the line number of its block.
         Integer line = lines.getOrDefault(place, lines.get(place.replaceFirst("\\.\\w+$", "")));
         return new StartupException(file + (line == null ? "" : ":" + line) + ": " + place + " " + what);
     }

@@ -1,4 +1,4 @@
-/** {@code lightraft.toml}, read and checked: begin with {@link io.lightraft.config.ConfigFile}. */
+/** Reads and validates {@code lightraft.toml}. Start with {@link io.lightraft.config.ConfigFile}. */
 @NullMarked
 package io.lightraft.config;
 

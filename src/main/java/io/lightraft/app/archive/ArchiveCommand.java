@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
 
-/** What {@code restore} and {@code backups} share: they print failures in one line, and their progress. */
+/** Common code of {@code restore} and {@code backups}: prints their progress, and failures in one line. */
 final class ArchiveCommand {
 
     static final int DONE = 0;
@@ -44,7 +44,7 @@ final class ArchiveCommand {
         return FAILED;
     }
 
-    /** Shows it once a second, in one line. */
+    /** Returns a listener that prints the progress once a second, overwriting the same line. */
     RestoreProgress progress() {
         return (what, done, of) -> {
             if (System.nanoTime() - shownNanos > BETWEEN_LINES_NANOS) {
@@ -55,7 +55,7 @@ final class ArchiveCommand {
         };
     }
 
-    /** Ends the line with the progress. To be called before anything else is printed. */
+    /** Ends the progress line. Call this before printing anything else. */
     void endLine() {
         if (isLineOpen) {
             errors.println();

@@ -59,8 +59,10 @@ public final class BackupsCommand {
     }
 
     /**
-     * @param properties as for a start
-     * @return the exit code: 0 when there is a backup, and it is good if that was asked; else 1, with the reason printed
+     * Runs the command.
+     *
+     * @param properties looks up system properties, as for a node's start
+     * @return the exit code: 0 if there is a backup and it passes any requested check, or 1 with the reason printed
      */
     public int run(List<String> arguments, UnaryOperator<@Nullable String> properties) {
         return command.run(() -> {

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.UUID;
 
-/** Makes the data of a node that has none yet from a restored state. */
+/** Creates the data files of an empty node from a restored database. */
 record NodeData(ClusterConfig cluster, NodeConfig node) {
 
     interface Restorer {
@@ -34,7 +34,7 @@ record NodeData(ClusterConfig cluster, NodeConfig node) {
         }
     }
 
-    /** Creates the node's files. None of them is there before the state is complete. */
+    /** Creates the node's files. None of them appears before the restore is complete. */
     RestoredState make(Restorer restoring) throws IOException {
         DriverConfig driver = cluster.driver();
         Files.createDirectories(driver.directory());
@@ -66,7 +66,7 @@ record NodeData(ClusterConfig cluster, NodeConfig node) {
         }
     }
 
-    /** The node may run as another user than root, who gives this command. */
+    /** Gives the new files to the data directory's owner: root may run this command, and another user the node. */
     private void keepOwner(DriverConfig driver) {
         try {
             UserPrincipal owner = Files.getOwner(driver.directory());
@@ -74,7 +74,7 @@ record NodeData(ClusterConfig cluster, NodeConfig node) {
                 Files.setOwner(made, owner);
             }
         } catch (IOException e) {
-            // Only root may give files away. A start checks that it can write to all of them, and tells what to do.
+            // Only root may change owners. On start, the node checks that it can write its files, and says what to do.
         }
     }
 }

@@ -22,13 +22,17 @@ final class PlaceOfCluster {
 
     private PlaceOfCluster() {}
 
-    /** The options of a place, and those of a command that needs one. */
+    /** Returns the options that describe a place, plus the given options of a command. */
     static Set<String> withOptions(String... ofCommand) {
         return Stream.concat(Stream.of(ENDPOINT, REGION, KEY_FILE), Arrays.stream(ofCommand))
                 .collect(Collectors.toSet());
     }
 
-    /** @param word that names a place; null when none was given */
+    /**
+     * Returns the place named on the command line, or else the one in {@code lightraft.toml}.
+     *
+     * @param word the argument that names the place, or null
+     */
     static PlaceSettings of(
             @Nullable String word, CommandLine line, UnaryOperator<@Nullable String> properties, String usage) {
         if (word != null) {
@@ -49,7 +53,7 @@ final class PlaceOfCluster {
                 word, line.value(ENDPOINT), line.value(REGION), keyFile == null ? null : CommandLine.path(keyFile));
     }
 
-    /** Whose backup is meant: empty where only the place was named. */
+    /** Returns the cluster's name from {@code lightraft.toml}, or "" if the command line names the place. */
     static String cluster(@Nullable String word, CommandLine line, UnaryOperator<@Nullable String> properties) {
         return word == null ? ConfigFile.load(line.config(properties)).name() : "";
     }

@@ -56,8 +56,10 @@ public final class RestoreCommand {
     }
 
     /**
-     * @param properties as for a start, for {@code --node}
-     * @return the exit code: 0 when it was done, 1 when it was not, with the reason printed
+     * Runs the command.
+     *
+     * @param properties looks up system properties, as for a node's start
+     * @return the exit code: 0 on success, or 1 with the reason printed
      */
     public int run(List<String> arguments, UnaryOperator<@Nullable String> properties) {
         return command.run(() -> {

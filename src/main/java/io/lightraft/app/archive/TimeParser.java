@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a time as people type it. Without a zone it could mean two moments, so it is refused with advice: a restore has to
- * hit the right one.
+ * Parses a time as people type it. A time without a zone is ambiguous, so it is refused with advice: a restore has to
+ * hit the right moment.
  */
 final class TimeParser {
 
@@ -24,14 +24,16 @@ final class TimeParser {
 
     private TimeParser() {}
 
-    /** The milliseconds of a time that was typed on this machine. */
+    /** Parses a time typed on this machine, and returns it in epoch milliseconds. */
     static long millis(String text) {
         return parse(text, Instant.now(), ZoneId.systemDefault()).toEpochMilli();
     }
 
     /**
-     * @param here of the user, for advice
-     * @throws StartupException that says what to type
+     * Parses a time.
+     *
+     * @param here the user's time zone, used only for advice
+     * @throws StartupException if the time is invalid or ambiguous; the message says what to type
      */
     static Instant parse(String text, Instant now, ZoneId here) {
         Matcher parts = FORMAT.matcher(text.strip());

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/** The process that a node starts to store a copy of its state in the backup: see {@link CopyProcess}. Not for people. */
+/** The internal command with which a node stores a copy of its database in the backup. See {@link CopyProcess}. */
 public final class UploadCopyCommand {
 
     private final PrintStream out;
@@ -25,7 +25,11 @@ public final class UploadCopyCommand {
         this.out = out;
     }
 
-    /** @param arguments the file, the folder of the backup and the place, with options */
+    /**
+     * Stores the copy, runs a trial restore, and returns the exit code.
+     *
+     * @param arguments the file, the backup folder and the place, followed by options
+     */
     public int run(List<String> arguments) {
         CommandLine line = CommandLine.of(
                 arguments,
@@ -60,18 +64,18 @@ public final class UploadCopyCommand {
     }
 
     /**
-     * Ends this process with its node: the node never writes to its input, which ends when the node does, even if it is
-     * killed.
+     * Makes this process exit when its node does. The node never writes to this process's stdin, which closes when the
+     * node exits, even if it is killed.
      */
     private static void endWithNode(Path file, Path scratch) {
         Thread thread = new Thread(
                 () -> {
                     try {
                         while (System.in.read() >= 0) {
-                            // Nothing comes.
+                            // The node sends nothing.
                         }
                     } catch (IOException e) {
-                        // That is the end, too.
+                        // A read error also means that the node is gone.
                     }
                     delete(file);
                     delete(scratch);

@@ -14,20 +14,21 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arguments of a command: options such as {@code --to TIME} or {@code --to=TIME}, and words, in any order.
+ * The arguments of a command: options such as {@code --to TIME} or {@code --to=TIME}, flags, and plain words, in any
+ * order.
  *
- * @param values by the names of the options
- * @param flags those that were given
+ * @param values the values of the options, by option name
+ * @param flags the flags that were given
  */
 public record CommandLine(Map<String, String> values, Set<String> flags, List<String> words) {
 
     private static final String CONFIG = "--lightraft.config";
 
     /**
-     * Reads them. Each command takes {@code --lightraft.config}, too.
+     * Parses the arguments. Every command also accepts {@code --lightraft.config}.
      *
-     * @param usage of the command, for who mistypes
-     * @param withValue the options that take one
+     * @param usage the command's usage text, shown after a mistake
+     * @param withValue the options that take a value
      */
     public static CommandLine of(List<String> arguments, String usage, Set<String> withValue, Set<String> flags) {
         Map<String, String> values = new HashMap<>();
@@ -59,9 +60,9 @@ public record CommandLine(Map<String, String> values, Set<String> flags, List<St
     }
 
     /**
-     * The place of {@code lightraft.toml}, which need not be there.
+     * Returns the path of {@code lightraft.toml}. The file need not exist.
      *
-     * @param properties as for a start
+     * @param properties looks up system properties, as for a node's start
      */
     public Path config(UnaryOperator<@Nullable String> properties) {
         String file = value(CONFIG);

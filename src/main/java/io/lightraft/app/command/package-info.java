@@ -1,4 +1,4 @@
-/** What is typed behind the name of a command. */
+/** Parses the arguments that follow the name of a command. */
 @NullMarked
 package io.lightraft.app.command;
 

@@ -11,7 +11,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Metrics of the continuous backup: how old it is. The leader has them; other nodes only when no leader reports to them.
+ * Metrics of the continuous backup: how far behind it is, and its problems. The leader has values; other nodes have
+ * them only when no leader reports to them.
  */
 public record BackupMeters(ContinuousBackup backup) implements MeterBinder {
 

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /**
  * Metrics of this node's certificates: the days until they expire.
  *
- * @param validities by who sees the certificate
+ * @param validities supplies the certificates by port, {@code client} or {@code peer}
  */
 public record CertificateMeters(Supplier<Map<String, List<Validity>>> validities) implements MeterBinder {
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Metrics of a replica's state in the cluster. A scrape asks the raft loop once for all of them. */
 public final class ReplicaMeters implements MeterBinder {
 
-    /** A scrape takes less, and the next one comes later. */
+    /** How long a status is reused: longer than a scrape takes, shorter than the time between scrapes. */
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Supplier<ReplicaStatus> source;
@@ -99,7 +99,7 @@ public final class ReplicaMeters implements MeterBinder {
         return known;
     }
 
-    /** Members come and go: one that is gone has no values. */
+    /** Registers the gauges of a peer. They stay if the peer leaves the cluster, and then report NaN. */
     private void show(MeterRegistry registry, int peer) {
         Tags tags = Tags.of("peer", Integer.toString(peer));
         gauge(

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Metrics of calls from other nodes: whether one of them has data of another cluster.
  *
- * @param otherClusters the alarm when one of them has data of another cluster
+ * @param otherClusters supplies the alarm about such a node, or null if there is none
  */
 public record TransportMeters(Supplier<@Nullable String> otherClusters) implements MeterBinder {
 

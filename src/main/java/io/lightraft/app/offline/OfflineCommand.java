@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * What {@code recover} and {@code skip} share: they find their node, and print failures in one line.
+ * Common code of {@code recover} and {@code skip}: finds the node, and prints failures in one line.
  *
- * @param name as it is typed
- * @param failure begins the line when the command couldn't do its work
+ * @param name the command's name, as typed
+ * @param failure the prefix of the error message when the command fails
  */
 record OfflineCommand(String name, String failure, PrintStream errors) {
 
@@ -25,8 +25,10 @@ record OfflineCommand(String name, String failure, PrintStream errors) {
     }
 
     /**
-     * @param arguments without those of the command itself
-     * @return the exit code; 1 when something went wrong, with the reason printed
+     * Finds the node and runs the work on it.
+     *
+     * @param arguments the arguments, without the command's name and its own options
+     * @return the exit code of the work, or 1 with the reason printed
      */
     int run(String[] arguments, UnaryOperator<@Nullable String> properties, Work work) {
         @Nullable OfflineNode node = null;

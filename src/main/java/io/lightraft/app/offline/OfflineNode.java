@@ -17,13 +17,15 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A node that doesn't run, and whose data a command changes. */
+/** A stopped node whose data a command changes. */
 public record OfflineNode(ClusterConfig cluster, NodeConfig node) {
 
     /**
-     * @param command its name, for messages
-     * @param arguments without the command's own
-     * @throws StartupException when no node is named, or it has no data
+     * Finds the node that the arguments name.
+     *
+     * @param command the command's name, for messages
+     * @param arguments the arguments, without the command's name and its own options
+     * @throws StartupException if no node is named, or the node has no data
      */
     static OfflineNode of(String command, String[] arguments, UnaryOperator<@Nullable String> properties) {
         StartOptions options = StartOptions.of(arguments, properties);
@@ -54,19 +56,19 @@ public record OfflineNode(ClusterConfig cluster, NodeConfig node) {
     /** Gives files that root has written to the owner of the other files, as the node couldn't use them otherwise. */
     void keepOwner() {
         try {
-            UserPrincipal owner = Files.getOwner(log()); // it is never replaced, only what is in it
+            UserPrincipal owner = Files.getOwner(log()); // this directory is never replaced, only its files
             for (Path file : cluster.driver().existing(index())) {
                 Files.setOwner(file, owner);
             }
         } catch (IOException e) {
-            // Only root may give files away. A start checks that it can write to all of them, and tells what to do.
+            // Only root may change owners. On start, the node checks that it can write its files, and says what to do.
         }
     }
 
     /**
-     * To be opened first: it holds the lock by which a node that runs is noticed.
+     * Opens the node's log. Call this first: the log's lock reveals whether the node is running.
      *
-     * @throws StartupException when it does
+     * @throws StartupException if the node is running
      */
     public DurableLog openLog() {
         NativeLibrary.load(cluster.driver().directory());

@@ -45,7 +45,11 @@ public final class RecoverCommand {
         this.errors = errors;
     }
 
-    /** @return the exit code: 0 when it was done, 1 when it could not be, with the reason printed, 2 when it was told */
+    /**
+     * Runs the command.
+     *
+     * @return the exit code: 0 on success, 1 with the reason printed, or 2 if it only printed the plan
+     */
     public int run(String[] arguments, UnaryOperator<@Nullable String> properties) {
         List<String> others = new ArrayList<>(List.of(arguments));
         others.remove(NAME);

@@ -9,9 +9,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command {@code skip --index=N --node.index=I}: has node I, which does not run, apply entry N of the log as one that
- * does nothing. It is the last resort against an entry that stops every node. All nodes have to skip it, else the one that
- * does goes into quarantine.
+ * The command {@code skip --index=N --node.index=I}: makes the stopped node I apply log entry N as a no-op. It is the
+ * last resort against an entry that stops every node. All nodes must skip the entry; a node that skips it alone goes
+ * into quarantine.
  */
 public final class SkipCommand {
 
@@ -32,7 +32,11 @@ public final class SkipCommand {
         this.errors = errors;
     }
 
-    /** @return the exit code: 0 when it was recorded, 1 when it was not, with the reason printed */
+    /**
+     * Runs the command.
+     *
+     * @return the exit code: 0 if the skip was recorded, or 1 with the reason printed
+     */
     public int run(String[] arguments, UnaryOperator<@Nullable String> properties) {
         List<String> others = new ArrayList<>(List.of(arguments));
         others.remove(NAME);

@@ -28,10 +28,10 @@ public final class BackupCommand {
     }
 
     /**
-     * Does it, if it can be understood.
+     * Runs the command.
      *
-     * @param properties as for a start
-     * @return the exit code: 0 when the file is there, 1 when it is not, with the reason printed
+     * @param properties looks up system properties, as for a node's start
+     * @return the exit code: 0 if the file was written, or 1 with the reason printed
      */
     public int run(List<String> arguments, UnaryOperator<@Nullable String> properties) {
         return new RemoteCommand(NAME, USAGE, Set.of(), errors)

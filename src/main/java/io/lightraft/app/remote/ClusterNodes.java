@@ -19,10 +19,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes that a command may ask: one that was named, or those of {@code lightraft.toml}.
+ * The nodes that a command may contact: the one that the user named, or those of {@code lightraft.toml}.
  *
- * @param addresses such as {@code https://10.77.0.1:4001}, or without the scheme
- * @param ca the certificate of their authority, where the file names one
+ * @param addresses URLs such as {@code https://10.77.0.1:4001}; the scheme is optional
+ * @param ca the file with the CA certificate, if {@code lightraft.toml} names one
  */
 record ClusterNodes(List<String> addresses, @Nullable String ca) {
 
@@ -33,7 +33,7 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
         return new ClusterNodes(List.of(address), null);
     }
 
-    /** @param file {@code lightraft.toml}; where it isn't there, the usual node is meant */
+    /** Returns the nodes of this {@code lightraft.toml}, or {@code localhost:4001} if the file doesn't exist. */
     static ClusterNodes of(Path file) {
         if (!Files.exists(file)) {
             return of(USUAL_NODE);
@@ -51,10 +51,10 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
     }
 
     /**
-     * The first that serves, or else the first that answers at all.
+     * Returns the first node that is ready, or else the first that answers at all. A single node isn't probed.
      *
-     * @param encrypted whether an address without a scheme is of https
-     * @throws ConnectException when none does
+     * @param encrypted whether an address without a scheme means https
+     * @throws ConnectException if no node answers
      */
     URI choose(HttpClient client, boolean encrypted) throws IOException, InterruptedException, URISyntaxException {
         if (addresses.size() == 1) {
@@ -72,7 +72,7 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
                 }
                 answers = answers == null ? node : answers;
             } catch (ConnectException | HttpTimeoutException e) {
-                // The next one may be there.
+                // Try the next node.
             }
         }
         if (answers == null) {
@@ -86,7 +86,7 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
                 .parseServerAuthority();
     }
 
-    /** Without passwords. */
+    /** Returns the addresses for messages. User and password are removed from an address that has a scheme. */
     @Override
     public String toString() {
         return String.join(", ", addresses).replaceFirst("//.*@", "//");

@@ -40,11 +40,11 @@ public final class LoadCommand {
     }
 
     /**
-     * Does it, if it can be understood.
+     * Runs the command.
      *
-     * @param properties as for a start
-     * @return the exit code: 0 when all nodes go on with it, 1 when it was not done, or nobody knows, with the reason
-     *     printed
+     * @param properties looks up system properties, as for a node's start
+     * @return the exit code: 0 if the cluster has loaded the file, or 1 with the reason printed if it has not or the
+     *     outcome is unknown
      */
     public int run(List<String> arguments, UnaryOperator<@Nullable String> properties) {
         return new RemoteCommand(NAME, USAGE, Set.of(REPLACE), errors)
@@ -82,7 +82,11 @@ public final class LoadCommand {
         new JsonMapper().readTree(notes).forEach(note -> errors.println("note: " + note.asString()));
     }
 
-    /** @param sent null until the node was there to take the file */
+    /**
+     * Sends the request. If the connection breaks after the upload, reports that the outcome is unknown.
+     *
+     * @param sent supplies the upload's progress, or null if the upload hasn't started
+     */
     private static HttpResponse<InputStream> answer(
             RemoteNode node, HttpRequest.Builder request, Supplier<@Nullable TransferProgress> sent)
             throws IOException, InterruptedException {
@@ -91,7 +95,7 @@ public final class LoadCommand {
         } catch (IOException e) {
             TransferProgress progress = sent.get();
             if (progress == null || !progress.isComplete()) {
-                throw e; // without its end no node loads a file
+                throw e; // a node never loads an incomplete upload
             }
             throw new IOException(
                     "the node was lost before it answered, so it is not known whether it loaded the file. Look at the"

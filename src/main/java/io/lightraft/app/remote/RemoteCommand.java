@@ -23,14 +23,14 @@ import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code backup} and {@code load} share: they find the node and the file, and print failures in one line.
+ * Common code of {@code backup} and {@code load}: finds the node and the file, and prints failures in one line.
  *
- * @param usage for who mistypes
- * @param flags that the command takes
+ * @param usage the command's usage text, shown after a mistake
+ * @param flags the flags that the command accepts
  */
 record RemoteCommand(String name, String usage, Set<String> flags, PrintStream errors) {
 
-    /** The usage of what both take. */
+    /** The usage text for the arguments that both commands accept. */
     static final String OPTIONS = """
             URL is a node, such as https://ann@10.77.0.1:4001; without it, the first of lightraft.toml that answers
             --password-file FILE    the password of the user in URL, or of admin
@@ -46,10 +46,10 @@ record RemoteCommand(String name, String usage, Set<String> flags, PrintStream e
     }
 
     /**
-     * Does the work, if the command can be understood.
+     * Parses the arguments, picks a node and runs the work.
      *
-     * @param properties as for a start, for {@code lightraft.toml}
-     * @return the exit code; 1 when something went wrong, with the reason printed
+     * @param properties looks up system properties, to find {@code lightraft.toml}
+     * @return the exit code: 0 on success, or 1 with the reason printed
      */
     int run(List<String> arguments, UnaryOperator<@Nullable String> properties, Work work) {
         String shown = "";
@@ -96,7 +96,8 @@ record RemoteCommand(String name, String usage, Set<String> flags, PrintStream e
     }
 
     /**
-     * The user and password from a file, or else from the URL: others on the machine can see a URL while the command runs.
+     * Returns {@code NAME:PASSWORD}, or null for no login. The password comes from the file if there is one, or else
+     * from the URL. A file is safer: other users of the machine can see the URL while the command runs.
      */
     private static @Nullable String user(URI node, @Nullable String passwordFile) throws IOException {
         String shown = node.getUserInfo();

@@ -13,13 +13,17 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A running node that a command asks over its http port.
+ * A running node that a command calls over its http port.
  *
- * @param user {@code NAME:PASSWORD}; null for nobody
+ * @param user {@code NAME:PASSWORD}, or null for no login
  */
 record RemoteNode(URI address, @Nullable String user, HttpClient client) {
 
-    /** @param path with its parameters */
+    /**
+     * Starts a request, with the login if there is one.
+     *
+     * @param path the path, including its query string
+     */
     HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(address.resolve(path));
         if (user == null) {
@@ -29,17 +33,29 @@ record RemoteNode(URI address, @Nullable String user, HttpClient client) {
                 "Authorization", "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** @throws IOException when there is no answer, or with the node's own words when it did not do what was asked */
+    /**
+     * Sends a request and checks the status of the response.
+     *
+     * @throws IOException if there is no response, or with the node's error message if the request failed
+     */
     HttpResponse<InputStream> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         return checked(exchange(request));
     }
 
-    /** @throws IOException when there is no answer */
+    /**
+     * Sends a request and returns the response, whatever its status.
+     *
+     * @throws IOException if there is no response
+     */
     HttpResponse<InputStream> exchange(HttpRequest.Builder request) throws IOException, InterruptedException {
         return client.send(request.build(), BodyHandlers.ofInputStream());
     }
 
-    /** @throws IOException with the node's own words when it did not do what was asked */
+    /**
+     * Returns the response if its status is 200.
+     *
+     * @throws IOException otherwise, with the node's error message
+     */
     static HttpResponse<InputStream> checked(HttpResponse<InputStream> answer) throws IOException {
         if (answer.statusCode() != 200) {
             String body = new String(answer.body().readAllBytes(), StandardCharsets.UTF_8).strip();

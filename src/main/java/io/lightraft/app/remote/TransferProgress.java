@@ -18,14 +18,16 @@ final class TransferProgress extends FilterInputStream {
     private long nextNanoTime = System.nanoTime() + INTERVAL_NANOS;
     private boolean shown;
 
-    /** @param bytes that are expected; -1 when nobody knows */
+    /**
+     * @param bytes the expected length, or -1 if it is unknown
+     */
     TransferProgress(InputStream in, long bytes, PrintStream out) {
         super(in);
         this.bytes = bytes;
         this.out = out;
     }
 
-    /** Whether all that was expected has been read. */
+    /** Whether all expected bytes have been read. */
     boolean isComplete() {
         return read.get() >= bytes;
     }

@@ -27,12 +27,15 @@ public final class Preflight {
     private Preflight() {}
 
     /**
-     * @param nodes those that this process is about to run
-     * @throws StartupException when a directory or file is not writable, or a port can't be listened on
+     * Runs all checks.
+     *
+     * @param nodes the nodes that this process is about to run
+     * @throws StartupException if a directory or file is not writable, a port can't be bound, or the network settings
+     *     are unsafe or unusable
      */
     public static void check(ClusterConfig cluster, List<NodeConfig> nodes) {
         checkWritable("data", cluster.driver().directory(), "[driver] pathPrefix");
-        // The web server needs one, and some containers have none.
+        // The web server needs a temporary directory, and some containers have none.
         checkWritable("temporary", Path.of(System.getProperty("java.io.tmpdir")), "-Djava.io.tmpdir=DIR");
         checkPeersAreKnown(cluster.security(), nodes);
         checkClientsLogIn(cluster.security(), nodes);
@@ -71,7 +74,10 @@ public final class Preflight {
         }
     }
 
-    /** Debian's installer gives a machine's own name a loopback address in /etc/hosts. */
+    /**
+     * Refuses an rpc host name that resolves to a loopback address here, where peers couldn't reach it. Debian's
+     * installer puts such a line for the machine's own name into /etc/hosts.
+     */
     private static void checkPeersCanConnect(ClusterConfig cluster, List<NodeConfig> nodes) {
         for (NodeConfig node : nodes) {
             HostPort rpc = node.rpc();
@@ -96,7 +102,7 @@ public final class Preflight {
         return address != null && address.isLoopbackAddress();
     }
 
-    /** Checks that all ports are free. Each stays open until the last was tried, so that two nodes can't have the same. */
+    /** Checks that all ports are free. Holds each one until all are checked, so that two nodes can't share a port. */
     static void checkPorts(List<NodeConfig> nodes) {
         List<ServerSocket> held = new ArrayList<>();
         try {
@@ -110,7 +116,11 @@ public final class Preflight {
         }
     }
 
-    /** @param user what the port is for, in the message when it can't be listened on */
+    /**
+     * Checks that a port is free.
+     *
+     * @param user what the port is for, for the error message
+     */
     public static void checkPort(HostPort endpoint, String user) {
         release(listen(endpoint, user));
     }
@@ -120,7 +130,7 @@ public final class Preflight {
         try {
             InetAddress address = InetAddress.getByName(endpoint.host());
             socket = new ServerSocket();
-            // As the servers do: closed connections of an earlier run may still be in TIME_WAIT.
+            // Like the real servers: connections of an earlier run may still be in TIME_WAIT.
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(address, endpoint.port()));
             return socket;
@@ -154,7 +164,10 @@ public final class Preflight {
         }
     }
 
-    /** SQLite opens a file that it can't write to, so the node would find out in the middle of its first write. */
+    /**
+     * Checks that the node can write to all its files. SQLite opens a read-only file without complaint, so the node
+     * would otherwise fail in the middle of its first write.
+     */
     public static void checkOwnFiles(DriverConfig driver, int node) {
         try {
             for (Path file : driver.existing(node)) {
@@ -168,7 +181,11 @@ public final class Preflight {
         }
     }
 
-    /** @param setting what names another directory */
+    /**
+     * Creates a directory if needed, and checks that it is writable.
+     *
+     * @param setting the setting that selects another directory, for the error message
+     */
     public static void checkWritable(String use, Path directory, String setting) {
         try {
             Files.createDirectories(directory);

@@ -13,11 +13,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a start, from the command line. A program argument ({@code --node.index=0}) goes before a system property
- * ({@code -Dnode.index=0}), and that before the variable {@code LIGHTRAFT_NODE_INDEX}; an empty one counts as none.
+ * The command-line options for starting nodes. A program argument ({@code --node.index=0}) overrides a system property
+ * ({@code -Dnode.index=0}), which overrides the variable {@code LIGHTRAFT_NODE_INDEX}. An empty value counts as not
+ * set.
  *
- * @param index the text after node.index=, null to run the node of this machine, or every node of the file
- * @param springArguments handed on to Spring, such as {@code --logging.level.io.lightraft=debug}
+ * @param index the text after {@code node.index=}; null to run this machine's node, or every node of the file
+ * @param springArguments the arguments passed on to Spring, such as {@code --logging.level.io.lightraft=debug}
  */
 public record StartOptions(Path config, @Nullable String index, List<String> springArguments) {
 
@@ -31,7 +32,11 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
     private static final String VARIABLE = "LIGHTRAFT_NODE_INDEX";
     private static final String CONFIG = "lightraft.config";
 
-    /** @param properties the system properties, null for one that is not set */
+    /**
+     * Parses the program arguments.
+     *
+     * @param properties looks up a system property; returns null if it is not set
+     */
     public static StartOptions of(String[] arguments, UnaryOperator<@Nullable String> properties) {
         String index = properties.apply(INDEX);
         String config = properties.apply(CONFIG);
@@ -57,10 +62,10 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
     }
 
     /**
-     * Where both are looked up.
+     * Returns a lookup of system properties that falls back to the environment for {@code node.index}.
      *
-     * @param properties the system properties, null for one that is not set
-     * @param environment the same of variables
+     * @param properties looks up a system property; returns null if it is not set
+     * @param environment looks up an environment variable; returns null if it is not set
      */
     public static UnaryOperator<@Nullable String> settings(
             UnaryOperator<@Nullable String> properties, UnaryOperator<@Nullable String> environment) {
@@ -72,9 +77,9 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
     }
 
     /**
-     * The nodes that this process is to run.
+     * Returns the nodes that this process should run.
      *
-     * @param machine only asked where no index is given, as it may have to look up names
+     * @param machine called only if no index is given, because it may need DNS lookups
      */
     public List<NodeConfig> select(ClusterConfig cluster, Supplier<ThisMachine> machine) {
         if (index == null) {
@@ -93,9 +98,9 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
     }
 
     /**
-     * All nodes, where all of them can listen here; else the one that is reached under this machine's name. So the nodes of
-     * several machines can all be started in the same way. Where the file has a pattern for names, only the name counts: it
-     * may be that of a node beyond {@code count}.
+     * Returns all nodes if they can all listen on this machine, or else the node that has this machine's name. So the
+     * same command starts the right node on every machine. If the file has a pattern for host names, only the name
+     * counts, and it may be that of a node beyond {@code count}.
      */
     private static List<NodeConfig> ofMachine(ClusterConfig cluster, ThisMachine machine) {
         List<NodeConfig> nodes = cluster.nodes();
@@ -122,8 +127,8 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
     }
 
     /**
-     * Spring ignores arguments that it doesn't know, and {@code --index=0} would start every node. So only those go on
-     * that can be properties of Spring: they have a dot in their names.
+     * Whether an argument can be a Spring property: its name has a dot. Other arguments are refused, because Spring
+     * ignores those it doesn't know, and the typo {@code --index=0} would start every node.
      */
     private static boolean isForSpring(String name) {
         if (name.equals("--debug") || name.equals("--trace")) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Explains in one line why a node did not start.
  *
- * @param unexpected a defect: no part of Lightraft put it into words for an operator, so the stack trace is of use
+ * @param unexpected whether this looks like a bug: Lightraft has no message for it, so the stack trace is useful
  */
 public record StartupFailure(String line, boolean unexpected) {
 
@@ -18,7 +18,7 @@ public record StartupFailure(String line, boolean unexpected) {
         Throwable deepest = failure;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof BindException) {
-                // The port was free when Preflight looked, which will tell next time which one it is.
+                // The port was free when Preflight checked. At the next start, Preflight will name it.
                 return new StartupFailure(
                         "a port of node " + node.index() + " was taken while it started; start it again", false);
             }

@@ -5,12 +5,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes SIGTERM and SIGINT end the process with exit code 0, as a stop that was asked for is no failure; the JVM's own
- * answer is 143 and 130. The shutdown hooks run as always.
+ * Makes SIGTERM and SIGINT end the process with exit code 0, because a requested stop is not a failure. The JVM's
+ * defaults are 143 and 130. The shutdown hooks run as usual.
  *
- * <p>The class for signals is in a supported module of every JDK (jdk.unsupported), but naming it is a warning of the
- * compiler that nothing turns off; hence reflection. Halting in a shutdown hook would do without, but would leave behind
- * the temporary files that the JVM deletes after the hooks.
+ * <p>Every JDK has {@code sun.misc.Signal} (in the module jdk.unsupported), but using it directly causes a compiler
+ * warning that can't be suppressed; hence reflection. Halting in a shutdown hook would avoid the class, but would leave
+ * behind the temporary files that the JVM deletes after the hooks.
  */
 public final class StopSignals {
 

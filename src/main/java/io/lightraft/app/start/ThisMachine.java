@@ -11,22 +11,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * The machine that this process runs on: its name and addresses.
  *
- * @param name of the host, such as {@code db-0} or {@code db-0.example.org}; empty when it is not known
- * @param addresses tells whether a program can listen on a host here
+ * @param name the host name, such as {@code db-0} or {@code db-0.example.org}; empty if it is not known
+ * @param addresses tests whether a host resolves to an address of this machine
  */
 public record ThisMachine(String name, Predicate<String> addresses) {
 
     private static final Path KERNEL = Path.of("/proc/sys/kernel/hostname");
 
     public static ThisMachine find() {
-        // The variable is there in containers, and in some shells.
+        // Containers and some shells set this variable.
         return new ThisMachine(name(System.getenv("HOSTNAME"), KERNEL), ThisMachine::isHere);
     }
 
     /**
-     * Java's way looks up the addresses, too, and fails where nobody knows the name. So it is the last one.
+     * Returns the host name from the variable, or else from the kernel, or else from Java. Java comes last because it
+     * also resolves the name, and fails if that isn't possible.
      *
-     * @param kernel the file in which Linux tells the name
+     * @param kernel the file in which Linux publishes the host name
      */
     static String name(@Nullable String variable, Path kernel) {
         if (variable != null && !variable.isBlank()) {
@@ -41,7 +42,7 @@ public record ThisMachine(String name, Predicate<String> addresses) {
         }
     }
 
-    /** Whether the first label of a host's name is that of this machine. */
+    /** Whether a host name and this machine's name are the same up to the first dot. */
     public boolean isCalled(String host) {
         return !name.isEmpty() && firstLabel(host).equalsIgnoreCase(firstLabel(name));
     }
@@ -62,7 +63,7 @@ public record ThisMachine(String name, Predicate<String> addresses) {
                     || address.isLoopbackAddress()
                     || NetworkInterface.getByInetAddress(address) != null;
         } catch (IOException e) {
-            return false; // nobody knows the name here
+            return false; // the name doesn't resolve here
         }
     }
 }

@@ -1,4 +1,6 @@
-/** What comes before a node is started: the command line, the machine, and checks of directories and ports. */
+/**
+ * The steps before a node starts: parsing the command line, identifying the machine, checking directories and ports.
+ */
 @NullMarked
 package io.lightraft.app.start;
 

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** All backups at a place, as the names of their files tell them. Files of other kinds are ignored. */
+/** All backups at a place, as read from the names of their files. Other files are ignored. */
 public final class Archive {
 
     private static final class Folder {
@@ -58,7 +58,7 @@ public final class Archive {
 
     private final NavigableMap<String, Folder> folders = new TreeMap<>();
 
-    /** The last entry of each folder that another folder goes on from. */
+    /** By folder id: the last index from which another folder continues that folder. */
     private final Map<String, Long> continuedUpTo = new HashMap<>();
 
     private Archive() {}
@@ -67,7 +67,7 @@ public final class Archive {
         return read(place, "");
     }
 
-    /** @param prefix of the names of folders */
+    /** Reads the file names in those folders whose names start with the prefix. */
     public static Archive read(Place place, String prefix) throws IOException {
         Archive archive = new Archive();
         place.list(prefix, archive::add);
@@ -91,7 +91,7 @@ public final class Archive {
         }
     }
 
-    /** One branch for each end of a history, in the order in which their last folders were begun. */
+    /** Returns one branch for each folder in which a history ends, oldest folder first. */
     public List<Branch> branches() {
         return folders.values().stream()
                 .filter(folder -> !isContinued(folder.name) || folder.lastCopy() > continuedUpTo(folder.name))
@@ -99,18 +99,21 @@ public final class Archive {
                 .toList();
     }
 
-    /** Whether the history of another folder has all of this one's log. A copy may be newer, as it comes before its log. */
+    /**
+     * Whether another folder's history includes all of this folder's log. This folder may still have a newer copy,
+     * because a copy can be stored before its log.
+     */
     public boolean isContinued(FolderName name) {
         Folder folder = folders.get(name.id());
         return continuedUpTo(name) >= (folder == null ? 0 : folder.lastOfLog());
     }
 
-    /** -1 when no other folder goes on from this one. */
+    /** Returns the last index from which another folder continues this one, or -1 if none does. */
     private long continuedUpTo(FolderName name) {
         return continuedUpTo.getOrDefault(name.id(), -1L);
     }
 
-    /** The folders with entries, newest first; those that another folder goes on from come last. */
+    /** Returns the folders that have log entries, newest first. Folders that another one continues come last. */
     public List<FolderName> newestFirst() {
         return folders.descendingMap().values().stream()
                 .filter(folder -> !folder.pieces.isEmpty())
@@ -119,14 +122,18 @@ public final class Archive {
                 .toList();
     }
 
-    /** @param text the id or the name of the folder in which the history ends */
+    /**
+     * Finds the branch that ends in a folder.
+     *
+     * @param text the folder's id or full name
+     */
     public Optional<Branch> find(String text) {
         return Optional.ofNullable(FolderName.parse(text))
                 .filter(name -> name.before() != null || folders.containsKey(name.id()))
                 .map(this::branch);
     }
 
-    /** The history that ends in a folder, which need not have anything yet. */
+    /** Returns the branch that ends in this folder. The folder may still be empty. */
     public Branch branch(FolderName name) {
         Folder last = folders.getOrDefault(name.id(), new Folder(name));
         Set<String> seen = new HashSet<>();
@@ -158,7 +165,7 @@ public final class Archive {
                 folder.bytes);
     }
 
-    /** Whose branch it is; null when that can't be read, as with another key. */
+    /** Returns which cluster wrote the branch, or null if that can't be read, for example with the wrong key. */
     public static @Nullable BackupOrigin originOf(Place place, Branch branch) throws IOException {
         try {
             CopyName copy = branch.newestCopy().orElse(null);

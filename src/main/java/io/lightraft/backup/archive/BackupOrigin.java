@@ -3,16 +3,16 @@ package io.lightraft.backup.archive;
 import io.lightraft.sql.state.DetachedState;
 
 /**
- * The cluster and the release that have written a file of a backup.
+ * The cluster and the release that wrote a backup file.
  *
- * @param cluster its name
- * @param lineage of its data; a cluster that was recovered has another
- * @param release of Lightraft
- * @param sqlite the release of SQLite, as another one may compute other results
+ * @param cluster the cluster's name
+ * @param lineage the lineage of the cluster's data; it changes when the cluster is recovered
+ * @param release the Lightraft release
+ * @param sqlite the SQLite release; another release may compute different results
  */
 public record BackupOrigin(String cluster, String lineage, String release, String sqlite) {
 
-    /** This release, writing for a cluster. */
+    /** Returns the origin of the files that this release writes for the given cluster. */
     public static BackupOrigin here(String cluster, String lineage) {
         String release = String.valueOf(BackupOrigin.class.getPackage().getImplementationVersion());
         return new BackupOrigin(cluster, lineage, release, DetachedState.sqliteRelease());

@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One unbroken history of a cluster: its pieces of the log, copies and proofs, each list in order. It is read from the
+ * One unbroken history of a cluster: its log pieces, copies and proofs, each list in order. It is built from the file
  * names at the place.
  *
- * @param folder in which it ends; what was before may lie in others
- * @param bytes that all of these take there
+ * @param folder the folder in which the history ends; earlier parts may be in other folders
+ * @param bytes the total size of its folders' files
  */
 public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> copies, List<Proof> proofs, long bytes) {
 
@@ -24,7 +24,7 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
         proofs = List.copyOf(proofs);
     }
 
-    /** A branch of a folder that has no files yet. */
+    /** Returns the branch of a folder that has no files yet. */
     public static Branch empty(FolderName folder) {
         return new Branch(folder, List.of(), List.of(), List.of(), 0);
     }
@@ -34,14 +34,14 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
         return folder.id();
     }
 
-    /** The time when its oldest folder with a copy was begun. */
+    /** Returns when the oldest folder with a copy was created; if there is no copy, when the last folder was. */
     public Instant begun() {
         return copies.isEmpty()
                 ? folder.begun()
                 : FolderName.begun(copies.get(0).folder());
     }
 
-    /** This branch without the names of its pieces, of which there may be hundreds of thousands. */
+    /** Returns this branch without its list of pieces, which may have hundreds of thousands of names. */
     public Branch withoutPieces() {
         return new Branch(folder, List.of(), copies, proofs, bytes);
     }
@@ -51,7 +51,7 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
         return new Branch(next, pieces, copies, proofs, bytes);
     }
 
-    /** The last entry that can be read without a gap from an index on; the index before it if there is none. */
+    /** Returns the last index that can be read without a gap from {@code first} on, or {@code first - 1}. */
     public long reachesFrom(long first) {
         long next = first;
         for (PieceName piece : piecesFrom(first)) {
@@ -60,7 +60,7 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
         return next - 1;
     }
 
-    /** Pieces that hold all entries from an index on, as few as possible. They may overlap. */
+    /** Returns the fewest pieces that hold the entries from {@code first} up to the next gap. They may overlap. */
     public List<PieceName> piecesFrom(long first) {
         return piecesFrom(first, piece -> true);
     }
@@ -69,7 +69,7 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
         List<PieceName> way = new ArrayList<>();
         long next = first;
         PieceName furthest = null;
-        for (PieceName piece : pieces) { // by their first entries
+        for (PieceName piece : pieces) { // sorted by first index
             if (piece.first() > next) {
                 if (furthest == null || !furthest.covers(next)) {
                     break;
@@ -91,13 +91,13 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
     }
 
     /**
-     * What can be restored: a copy, and all states behind it up to another.
+     * A range of states that can be restored: from a copy up to a later index.
      *
-     * @param lastMillis the clock of about the last write in it
+     * @param lastMillis the approximate time of the last write in the range
      */
     public record Range(CopyName from, long lastIndex, long lastMillis) {}
 
-    /** What can be restored; several ranges where something between them is missing. */
+    /** Returns the ranges that can be restored. There are several if the log has gaps. */
     public List<Range> ranges() {
         List<Range> ranges = new ArrayList<>();
         long last = -1;
@@ -111,13 +111,13 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
         return ranges;
     }
 
-    /** The clock of the last piece that has a write; 0 for none. */
+    /** Returns the latest timestamp of the last piece that has a write, or 0 if none has. */
     private static long latestMillis(List<PieceName> pieces) {
         PieceName latest = last(pieces, piece -> piece.latestMillis() > 0);
         return latest == null ? 0 : latest.latestMillis();
     }
 
-    /** Entries that are missing, though there are later ones. */
+    /** A range of entries that is missing although later entries exist. */
     public record Gap(long first, long last) {}
 
     public List<Gap> gaps() {
@@ -132,14 +132,17 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
         return gaps;
     }
 
-    /** A proven copy stays when the log behind it is too old, so only the last copy before all pieces needs them. */
+    /**
+     * Returns the index from which the log should be complete. A proven copy is kept even after the log that follows it
+     * has expired, so only the last copy before the first piece needs to connect to the log.
+     */
     private long beginning() {
         long first = pieces.isEmpty() ? 0 : pieces.get(0).first();
         boolean isWithCopy = copies.stream().anyMatch(copy -> copy.index() >= first - 1);
         return isWithCopy ? first : newestCopy().map(CopyName::index).orElse(first - 1) + 1;
     }
 
-    /** This branch without some files. */
+    /** Returns this branch without the pieces and copies that have these paths. */
     public Branch without(Set<String> paths) {
         return new Branch(
                 folder,
@@ -156,7 +159,7 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
                 pieces.stream().mapToLong(PieceName::last).max().orElse(0));
     }
 
-    /** An index soon after the last load of a whole database; 0 for none. */
+    /** Returns the last index of the newest piece in which a whole database was loaded, or 0 if there is none. */
     public long lastLoad() {
         return pieces.stream()
                 .filter(PieceName::loads)
@@ -174,8 +177,8 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
     }
 
     /**
-     * The clock of about the last write that it has of the time up to a moment. A single clock that was wrong before doesn't
-     * count.
+     * Returns the approximate time of the last write at or before the given time. A single wrong timestamp earlier in
+     * the log has no effect.
      */
     public long reachesUpTo(long millis) {
         PieceName piece = last(pieces, each -> each.earliestMillis() > 0 && each.earliestMillis() <= millis);
@@ -190,13 +193,13 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
         return names.stream().filter(wanted).reduce((earlier, later) -> later).orElse(null);
     }
 
-    /** The last piece with writes before a moment, if it has some behind it, too. */
+    /** Returns the last piece with writes up to the given time, but only if it also has later writes. */
     public Optional<PieceName> across(long millis) {
         return Optional.ofNullable(last(pieces, each -> each.earliestMillis() > 0 && each.earliestMillis() <= millis))
                 .filter(piece -> piece.latestMillis() > millis);
     }
 
-    /** The clock of its newest entry or copy. */
+    /** Returns the timestamp of the newest entry or copy. */
     public long latestMillis() {
         long ofCopies = copies.stream().mapToLong(CopyName::clockMillis).max().orElse(0);
         return Math.max(ofCopies, latestMillis(pieces));

@@ -12,17 +12,21 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A copy of the state, as it is stored in a backup: this head, followed by the SQLite file.
+ * The header of a database copy in a backup. In the stored file, the SQLite file follows it.
  *
- * @param term of the last entry that is applied in it
- * @param bytes length of the SQLite file
+ * @param term the term of the last entry applied to the copy
+ * @param bytes the length of the SQLite file
  */
 public record Copy(BackupOrigin origin, long index, long term, long bytes) {
 
     private static final String KIND = "copy 1";
     private static final int BUFFER_BYTES = 1 << 18;
 
-    /** @param file a SQLite file that is complete by itself */
+    /**
+     * Writes this header and the SQLite file to the stream.
+     *
+     * @param file a self-contained SQLite file
+     */
     public void writeTo(OutputStream stream, Path file) throws IOException {
         try (DataOutputStream out = PackedFile.begin(stream, KIND, this)) {
             if (Files.copy(file, out) != bytes) {
@@ -37,7 +41,7 @@ public record Copy(BackupOrigin origin, long index, long term, long bytes) {
         }
     }
 
-    /** Called often with the bytes of the SQLite file that are there so far. */
+    /** Receives frequent updates on how many bytes of the SQLite file have been unpacked. */
     public interface Watcher {
         void read(long bytes, long of);
     }
@@ -52,8 +56,8 @@ public record Copy(BackupOrigin origin, long index, long term, long bytes) {
     /**
      * Unpacks a copy.
      *
-     * @param file does not exist yet
-     * @throws IOException when it is damaged, of a format that this release doesn't know, or has no room
+     * @param file the file to create; it must not exist yet
+     * @throws IOException if the copy is damaged, its format is unknown to this release, or the disk is too full
      */
     static Copy readFrom(InputStream stream, Path file, Watcher watcher) throws IOException {
         try (DataInputStream in = PackedFile.open(stream, KIND)) {

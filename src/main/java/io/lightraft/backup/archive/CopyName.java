@@ -9,19 +9,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a copy in a backup. It holds the copy's index, clock and hash, so that a list of names is enough to choose
- * one.
+ * The file name of a copy in a backup. It includes the copy's index, timestamp and hash, so a listing is enough to
+ * choose a copy.
  *
- * @param folder in which it lies
- * @param index of the last entry that is applied in it
- * @param clockMillis the clock in that entry, or the last one before it that has one
- * @param contentHash of all that its users see
+ * @param folder the folder that holds the copy
+ * @param index the index of the last entry applied to the copy
+ * @param clockMillis the timestamp of that entry, or of the last earlier entry that has one
+ * @param contentHash the hash of all data that users can see
  */
 public record CopyName(String folder, long index, long clockMillis, String contentHash) implements StoredFile {
 
     private static final Pattern FORMAT = Pattern.compile("(\\d{16})-(\\d{13})-([0-9a-f]{16})");
 
-    /** Null when this is not the name of a copy. */
+    /** Parses a file name. Returns null if it is not the name of a copy. */
     static @Nullable CopyName parse(String folder, String name) {
         Matcher parts = FORMAT.matcher(name);
         return parts.matches()
@@ -29,12 +29,20 @@ public record CopyName(String folder, long index, long clockMillis, String conte
                 : null;
     }
 
-    /** @throws IOException that names the file when it is damaged or gone */
+    /**
+     * Reads the copy's header.
+     *
+     * @throws IOException if the file is damaged or missing; the message names it
+     */
     public Copy readHead(Place place) throws IOException {
         return read(place, Copy::readHead);
     }
 
-    /** @throws IOException that names the file when it is damaged or gone */
+    /**
+     * Reads the whole copy to check that it is intact.
+     *
+     * @throws IOException if the file is damaged or missing; the message names it
+     */
     public void check(Place place) throws IOException {
         read(place, Copy::check);
     }
@@ -42,8 +50,8 @@ public record CopyName(String folder, long index, long clockMillis, String conte
     /**
      * Unpacks the SQLite file.
      *
-     * @param file does not exist yet
-     * @throws IOException that names the file when it is damaged or gone; also when there is no room
+     * @param file the file to create; it must not exist yet
+     * @throws IOException if the copy is damaged or missing, or the disk is too full; the message names the copy
      */
     public Copy read(Place place, Path file, Copy.Watcher watcher) throws IOException {
         return read(place, in -> {

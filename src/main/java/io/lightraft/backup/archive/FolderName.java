@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a backup's folder: {@code 20261222T182900Z-5f0c9a1e}, the time when it was begun and something random. A
- * folder that goes on from entry 1234 of another has {@code _20261222T182900Z-5f0c9a1e_1234} at its end.
+ * The name of a backup folder, such as {@code 20261222T182900Z-5f0c9a1e}: its creation time and a random part. A folder
+ * that continues that one after entry 1234 has the suffix {@code _20261222T182900Z-5f0c9a1e_1234}.
  *
- * @param before the id of the other; null for none
- * @param behind its entries up to here belong to this history, too
+ * @param before the id of the folder that this one continues, or null
+ * @param behind the last index of that folder that also belongs to this history
  */
 public record FolderName(String id, @Nullable String before, long behind) {
 
@@ -24,17 +24,17 @@ public record FolderName(String id, @Nullable String before, long behind) {
     private static final String ID = "(\\d{8}T\\d{6}Z-[0-9a-f]{8})";
     private static final Pattern FORMAT = Pattern.compile(ID + "(?:_" + ID + "_(\\d{1,18}))?");
 
-    /** A new name, unique also among folders that are begun in the same second. */
+    /** Returns a new name, unique even among folders created in the same second. */
     public static FolderName first(Instant now) {
         return new FolderName(TIME.format(now) + String.format(Locale.ROOT, "-%08x", RANDOM.nextInt()), null, 0);
     }
 
-    /** The name of a folder that goes on from this one. */
+    /** Returns the name of a new folder that continues this one after the given index. */
     public FolderName next(Instant now, long newBehind) {
         return new FolderName(first(now).id, id, newBehind);
     }
 
-    /** Null when this is not the name of a folder. */
+    /** Parses a name. Returns null if it is not the name of a backup folder. */
     public static @Nullable FolderName parse(String name) {
         Matcher parts = FORMAT.matcher(name);
         if (!parts.matches()) {
@@ -44,7 +44,7 @@ public record FolderName(String id, @Nullable String before, long behind) {
         return new FolderName(parts.group(1), parts.group(2), index == null ? 0 : Long.parseLong(index));
     }
 
-    /** The beginning of the names of all folders that are begun in an hour. */
+    /** Returns the name prefix of all folders created in the same hour as the given time. */
     public static String ofHour(Instant time) {
         return TIME.format(time).substring(0, "yyyyMMddTHH".length());
     }
@@ -53,7 +53,7 @@ public record FolderName(String id, @Nullable String before, long behind) {
         return begun(id);
     }
 
-    /** @param name or id of a folder */
+    /** Returns the creation time from a folder's name or id. */
     static Instant begun(String name) {
         return TIME.parse(name.substring(0, name.indexOf('-')), Instant::from);
     }

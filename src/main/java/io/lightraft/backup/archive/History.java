@@ -15,8 +15,8 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the entries of a branch behind a copy, in order. It checks that each piece follows on the one before, and looks for
- * another piece where one doesn't. For one thread; others read ahead.
+ * Reads the entries of a branch that follow a copy, in order. It checks that each piece continues the previous one, and
+ * tries another piece if it doesn't. Not thread-safe; it reads ahead on threads of its own.
  */
 public final class History implements AutoCloseable {
 
@@ -54,9 +54,9 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * The next entries; null at the end of the branch.
+     * Returns the next entries, or null at the end of the branch.
      *
-     * @throws IOException when there are later ones, and those between are missing or can't be read
+     * @throws IOException if the next entries are missing or unreadable although later ones exist
      */
     public @Nullable Piece next() throws IOException {
         while (true) {
@@ -78,7 +78,7 @@ public final class History implements AutoCloseable {
         }
     }
 
-    /** The entries of a piece that were not returned yet; null when it can't be used. */
+    /** Returns those entries of a piece that were not returned yet, or null if the piece can't be used. */
     private @Nullable Piece newEntries(Ahead piece) throws IOException {
         try {
             Read read = piece.read().get();
@@ -104,8 +104,8 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * Whether a piece continues this history. Directly behind the copy there is no digest to compare, so the term of the
-     * copy's last entry has to match (Raft §5.3).
+     * Whether a piece continues this history. Right after the copy there is no digest to compare. There, if the piece
+     * has the copy's last entry, the terms must match (Raft §5.3).
      */
     private boolean follows(HistoryDigest before, List<Entry> earlier) {
         return digest == null

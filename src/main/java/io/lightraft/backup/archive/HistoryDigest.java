@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/** A hash chain over the entries of a log: two digests are equal only if all entries up to there are. Not thread-safe. */
+/** A hash chain over log entries. Two digests are equal only if all their entries are equal. Not thread-safe. */
 public final class HistoryDigest {
 
     private static final int BYTES = 32;
@@ -15,7 +15,7 @@ public final class HistoryDigest {
     private final ByteBuffer head = ByteBuffer.allocate(Long.BYTES + Long.BYTES + 1);
     private byte[] value;
 
-    /** Starts a chain with the next entry. */
+    /** Starts an empty chain. */
     public HistoryDigest() {
         this(new byte[BYTES]);
     }
@@ -25,7 +25,11 @@ public final class HistoryDigest {
         sha = Sha256.begin();
     }
 
-    /** @throws IllegalArgumentException when the text is none that {@link #toString} gives */
+    /**
+     * Parses the output of {@link #toString}.
+     *
+     * @throws IllegalArgumentException if the text is not a digest
+     */
     public static HistoryDigest of(String text) {
         byte[] value = HexFormat.of().parseHex(text);
         if (value.length != BYTES) {

@@ -14,8 +14,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The format that all files of a backup share: a line of text with the number of the format; then, packed with gzip, the
- * length of a head, the head as JSON, and the content.
+ * The file format of pieces and copies. A line of text gives the format version. The rest is compressed with gzip: the
+ * length of the header, the header as JSON, and the content.
  */
 final class PackedFile {
 
@@ -26,7 +26,11 @@ final class PackedFile {
 
     private PackedFile() {}
 
-    /** @param kind what it is, with the number of its format: {@code log 1} */
+    /**
+     * Writes the first line and the header, and returns the stream for the content.
+     *
+     * @param kind the kind of file and its format version, such as {@code log 1}
+     */
     static DataOutputStream begin(OutputStream out, String kind, Object head) throws IOException {
         out.write((FIRST_LINE + kind + "\n").getBytes(StandardCharsets.US_ASCII));
         DataOutputStream packed = new DataOutputStream(new GZIPOutputStream(out, BUFFER_BYTES) {
@@ -40,7 +44,7 @@ final class PackedFile {
         return packed;
     }
 
-    /** Reads up to the content. */
+    /** Reads the header, leaving the stream at the start of the content. */
     static <T> T head(DataInputStream unpacked, Class<T> type) throws IOException {
         int length = unpacked.readInt();
         if (length < 0 || length > MAX_HEAD_BYTES) {
@@ -53,7 +57,11 @@ final class PackedFile {
         }
     }
 
-    /** @throws IOException when it is something else, or of a format that this release doesn't know */
+    /**
+     * Checks the first line and returns a stream that decompresses the rest.
+     *
+     * @throws IOException if the file is of another kind, or its format is unknown to this release
+     */
     static DataInputStream open(InputStream in, String kind) throws IOException {
         String expected = FIRST_LINE + kind;
         StringBuilder line = new StringBuilder();

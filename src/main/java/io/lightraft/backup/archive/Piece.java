@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 
 /**
- * A piece of the log in a backup: entries that follow each other.
+ * A piece of the log in a backup: consecutive entries.
  *
- * @param before the {@link HistoryDigest} up to the entry before the first
- * @param entries at least one
+ * @param before the {@link HistoryDigest} of the log before the first entry
+ * @param entries the entries; never empty
  */
 public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
 
     private static final String KIND = "log 1";
 
-    /** Stands in the place of a next entry's index, behind the last entry. */
+    /** The end marker, written after the last entry where the next index would be. */
     private static final long END = 0;
 
     private record Head(BackupOrigin origin, String before, long first, long last) {}
@@ -46,7 +46,7 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
         return digest;
     }
 
-    /** The leader's clock when it appended the entry; 0 for one without a command. */
+    /** Returns the leader's time when it appended the entry, or 0 if the entry has no command. */
     public static long clockMillis(Entry entry) {
         return entry.type() == EntryType.NORMAL && entry.data().length > 0
                 ? EntryHeader.of(entry.data()).clockMillis()
@@ -54,9 +54,11 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
     }
 
     /**
-     * @param folder in which it lies
+     * Returns the file name for this piece.
+     *
+     * @param folder the folder that holds the piece
      * @param after the digest up to the last entry
-     * @param loads whether a whole database was loaded in it
+     * @param loads whether a whole database was loaded in this piece
      */
     public PieceName name(String folder, HistoryDigest after, boolean loads) {
         LongSummaryStatistics clocks = entries.stream()
@@ -86,11 +88,15 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
         }
     }
 
-    /** @throws IOException when it is damaged, or of a format that this release doesn't know */
+    /**
+     * Reads a stored piece.
+     *
+     * @throws IOException if it is damaged, or its format is unknown to this release
+     */
     public static Piece readFrom(InputStream stream) throws IOException {
         try {
             return read(stream);
-        } catch (RuntimeException e) { // of bytes that mean nothing: the checksum comes behind them
+        } catch (RuntimeException e) { // garbage is parsed before the checksum at the end reveals it
             throw new IOException("it is damaged: " + e.getMessage(), e);
         }
     }
@@ -116,7 +122,7 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
                 throw new IOException("it has " + entries.size() + " entries, not those up to " + head.last());
             }
             while (in.read() >= 0) {
-                // Up to gzip's checksum.
+                // Read to the end, so that gzip verifies its checksum.
             }
             return new Piece(head.origin(), head.before(), entries);
         }

@@ -8,16 +8,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a piece of the log. It holds the indexes and clocks of its entries, so that a list of names is enough to find
- * one.
+ * The file name of a piece of the log. It includes the indexes and timestamps of the entries, so a listing is enough to
+ * find an entry.
  *
- * @param folder in which it lies
- * @param first index of its first entry
- * @param last index of its last entry
- * @param earliestMillis of the clocks in its entries, which can go back; 0 when no entry has one
- * @param latestMillis of them
- * @param digest the beginning of the {@link HistoryDigest} up to its last entry
- * @param loads whether a whole database was loaded in it, so that a restore from there on is better
+ * @param folder the folder that holds the piece
+ * @param first the index of its first entry
+ * @param last the index of its last entry
+ * @param earliestMillis the lowest timestamp of its entries (clocks can go back), or 0 if no entry has one
+ * @param latestMillis the highest timestamp of its entries
+ * @param digest the first characters of the {@link HistoryDigest} up to its last entry
+ * @param loads whether a whole database was loaded in it; a restore had better start after the load
  */
 public record PieceName(
         String folder, long first, long last, long earliestMillis, long latestMillis, String digest, boolean loads)
@@ -36,7 +36,7 @@ public record PieceName(
         latestMillis = Math.min(Math.max(latestMillis, 0), MAX_MILLIS);
     }
 
-    /** Null when this is not the name of a piece. */
+    /** Parses a file name. Returns null if it is not the name of a piece. */
     static @Nullable PieceName parse(String folder, String name) {
         Matcher parts = FORMAT.matcher(name);
         return parts.matches()
@@ -58,13 +58,17 @@ public record PieceName(
     /**
      * Reads the entries.
      *
-     * @throws IOException that names the file when it is damaged or gone
+     * @throws IOException if the file is damaged or missing; the message names it
      */
     public Piece read(Place place) throws IOException {
         return read(place, Piece::readFrom);
     }
 
-    /** @throws IOException that names the file when it is damaged or gone */
+    /**
+     * Reads the piece and checks that its content matches its name.
+     *
+     * @throws IOException if the file is damaged or missing; the message names it
+     */
     public void check(Place place) throws IOException {
         Piece piece = read(place);
         PieceName ofContent = piece.name(folder, piece.after(), loads);

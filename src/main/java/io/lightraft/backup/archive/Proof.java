@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The record of a successful trial: a restore up to a copy gave the same content as the copy.
  *
- * @param folder in which that copy lies
- * @param index of the copy
- * @param atMillis when it was tried
+ * @param folder the folder that holds the copy
+ * @param index the index of the copy
+ * @param atMillis the time of the trial
  */
 public record Proof(String folder, long index, long atMillis) {
 
     private static final Pattern FORMAT = Pattern.compile("(\\d{16})-(\\d{13})");
 
-    /** Null when this is not the name of a proof. */
+    /** Parses a file name. Returns null if it is not the name of a proof. */
     static @Nullable Proof parse(String folder, String name) {
         Matcher parts = FORMAT.matcher(name);
         return parts.matches()
@@ -28,7 +28,7 @@ public record Proof(String folder, long index, long atMillis) {
         return folder.equals(copy.folder()) && index == copy.index();
     }
 
-    /** The name of its file at the place. */
+    /** The path of the proof's file at the place. */
     public String path() {
         return folder + "/proofs/" + this;
     }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 
-/** A file of a backup, by its name. */
+/** The name of a backup file, through which the file can be read. */
 interface StoredFile {
 
     /** The name of the file at the place. */
@@ -18,8 +18,10 @@ interface StoredFile {
     }
 
     /**
-     * @throws PlaceException when the place fails
-     * @throws IOException when the file is damaged or gone, which it names
+     * Opens the file and passes it to the reader.
+     *
+     * @throws PlaceException if the place fails
+     * @throws IOException if the file is damaged or missing; the message names it
      */
     default <T> T read(Place place, Reader<T> reader) throws IOException {
         try (InputStream in = place.read(path())) {

@@ -3,22 +3,22 @@
  *
  * <pre>
  *   20261222T182900Z-5f0c9a1e/                     a history of a cluster
- *     log/FIRST-LAST-CLOCKS-DIGEST                 a piece of the log, entries as they are; -load behind that in
- *                                                  which a whole database was loaded
- *     copies/INDEX-CLOCK-HASH                      the state as of an entry, with Lightraft's own tables
- *     proofs/INDEX-TIME                            a restore up to that copy has been tried, and gave the same
+ *     log/FIRST-LAST-CLOCKS-DIGEST                 a piece of the log, with its entries unchanged; the name ends in
+ *                                                  -load if a whole database was loaded in it
+ *     copies/INDEX-CLOCK-HASH                      the database as of an entry, with Lightraft's own tables
+ *     proofs/INDEX-TIME                            a trial restore up to that copy gave the same content
  *   20261223T070000Z-0badcafe_20261222T182900Z-5f0c9a1e_1234/
- *                                                  what came behind entry 1234 of the other
+ *                                                  continues the first folder after entry 1234
  * </pre>
  *
- * <p>A state as of an index is the newest copy before it, and the entries behind that. The digest of an entry depends on all
- * entries before it, wherever pieces are cut: two histories that have grown apart, as after a disk was set back, never pass
- * for one.
+ * <p>The database as of an index is the newest copy before that index, plus the entries after the copy. An entry's
+ * digest depends on all earlier entries, no matter where pieces are cut. So two histories that have diverged, for
+ * example after a disk was rolled back, are never mistaken for one.
  *
- * <p><b>No two clusters write to one folder</b>, also where one is a copy of the other's disks: a leader goes on in a folder
- * only if the leader before has told its process of it. Otherwise it begins one of its own, which goes on with the last entry
- * that its log has, too; where there is none, with a copy of the state. A {@link io.lightraft.backup.archive.Branch} is a
- * folder with all that led to it.
+ * <p><b>No two clusters write to the same folder</b>, even if one runs on a copy of the other's disks. A leader stays
+ * in a folder only if the previous leader has reported that folder to this process. Otherwise it starts a new folder,
+ * which continues from the last saved entry if its own log has that entry too. If not, the new folder starts with a
+ * copy of the database. A {@link io.lightraft.backup.archive.Branch} is a folder together with all that led up to it.
  */
 @NullMarked
 package io.lightraft.backup.archive;

@@ -16,8 +16,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The user's key for encrypted backups, read from a file. Any text of 32 characters or more will do, without counting white
- * space, as editors add some. A binary file counts byte by byte.
+ * The user's key for encrypted backups, read from a file. Any text of at least 32 characters will do. White space is
+ * ignored, because editors add some. In a binary file every byte counts.
  */
 final class BackupKey {
 

@@ -10,7 +10,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Decrypts a file of an encrypted backup. It returns bytes of a frame only when all of the frame was checked, and fails if
+ * Decrypts a file of an encrypted backup. It verifies a whole frame before it returns any of its bytes, and fails if
  * the last frame is missing.
  */
 final class DecryptingStream extends InputStream {
@@ -24,7 +24,9 @@ final class DecryptingStream extends InputStream {
     private int limit;
     private boolean ended;
 
-    /** @param described the file, for messages */
+    /**
+     * @param described how messages refer to the file
+     */
     DecryptingStream(InputStream in, SecretKeySpec key, String name, String described) {
         this.in = new PushbackInputStream(in, 1);
         this.cipher = new FrameCipher(Cipher.DECRYPT_MODE, key, name);

@@ -15,15 +15,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place whose files are encrypted, if there is a key. Without a key it stores plain files, and refuses to read encrypted
+ * A place that encrypts its files if there is a key. Without a key it stores plain files, and refuses to read encrypted
  * ones.
  *
- * <p>An encrypted file is a head of 32 bytes, {@link #MARK}, the key's fingerprint and a salt; then frames, see {@link
- * FrameCipher}.
+ * <p>An encrypted file starts with a 32-byte header: {@link #MARK}, the key's fingerprint and a salt. Frames follow,
+ * see {@link FrameCipher}.
  */
 final class EncryptedPlace implements Place {
 
-    /** Begins every encrypted file; the last character is the version of the format. */
+    /** The first bytes of every encrypted file. The last character is the format version. */
     private static final byte[] MARK = "LRcrypt1".getBytes(StandardCharsets.US_ASCII);
 
     private static final int SALT = 16;

@@ -29,7 +29,7 @@ final class EncryptingStream extends OutputStream {
     public void write(byte[] source, int offset, int length) throws IOException {
         int written = 0;
         while (written < length) {
-            if (filled == FrameCipher.FRAME) { // only now is it known not to be the last
+            if (filled == FrameCipher.FRAME) { // more bytes follow, so this is not the last frame
                 writeFrame(false);
             } else if (filled == frame.length) {
                 frame = Arrays.copyOf(frame, FrameCipher.FRAME);

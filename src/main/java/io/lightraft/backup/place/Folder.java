@@ -23,10 +23,10 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Backups in a folder, which may be a mounted disk or a share of another machine.
+ * A place that stores backups in a folder, which may be a mounted disk or a network share.
  *
- * <p>A file is first written to the folder {@link #UNFINISHED}, and moved when all of it is on disk. Names that begin with
- * a dot are not listed: that folder, and what NFS leaves of files that were deleted while somebody read them.
+ * <p>A file is first written to the folder {@link #UNFINISHED}, and moved when all of it is on disk. Names that start
+ * with a dot are not listed. That hides this folder, and the leftovers that NFS keeps of files deleted while open.
  */
 final class Folder implements Place {
 
@@ -53,12 +53,12 @@ final class Folder implements Place {
         } catch (IOException e) {
             throw guard.explain("read", e);
         }
-        guard.check(); // when its disk goes, all that is left seems to be deleted
+        guard.check(); // if the disk was unmounted meanwhile, the remaining files looked deleted
     }
 
     @Override
     public InputStream read(String name) throws IOException {
-        guard.check(); // without its disk nothing would be there
+        guard.check(); // with the disk unmounted, the file would just seem to be missing
         Path file = file(name);
         if (Files.isDirectory(file)) {
             throw new NoSuchFileException(file.toString());
@@ -105,9 +105,9 @@ final class Folder implements Place {
     }
 
     /**
-     * Deletes what killed writers have left.
+     * Deletes the unfinished files that killed writers have left behind.
      *
-     * @param now by the disk's own clock, which may be that of another machine
+     * @param now the time by the file system's clock, which may be another machine's
      */
     private static void deleteForgotten(Path aside, Instant now) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(aside)) {
@@ -119,7 +119,7 @@ final class Folder implements Place {
                         Files.deleteIfExists(file);
                     }
                 } catch (IOException e) {
-                    // Its writer is done with it, or it stays.
+                    // Either its writer has just moved it, or it can't be deleted and stays.
                 }
             }
         } catch (DirectoryIteratorException e) {
@@ -139,7 +139,7 @@ final class Folder implements Place {
         }
     }
 
-    /** Marks failures of the disk, to tell them from those of the body that is written. */
+    /** Turns disk failures into {@link PlaceException}s, to distinguish them from failures of the body. */
     private final class FileOutput extends OutputStream {
 
         private final OutputStream out;

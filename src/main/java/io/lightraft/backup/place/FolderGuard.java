@@ -16,12 +16,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the disk of a backup folder is mounted. Without it, backups would fill the disk below, and a restore would
- * find nothing.
+ * Checks that the disk of a backup folder is mounted. Otherwise backups would fill the disk under the mount point, and
+ * a restore would find nothing.
  */
 final class FolderGuard {
 
-    /** How this system reports an fsync that is not supported, as of folders on some file servers. */
+    /** This system's message for an unsupported fsync. Some file servers don't support it for directories. */
     private static final @Nullable String NOT_SUPPORTED = failureOfSync(Path.of("/dev/null"));
 
     private final Path folder;
@@ -75,7 +75,11 @@ final class FolderGuard {
                         Files.getAttribute(real, "unix:dev"), Files.getAttribute(real.getParent(), "unix:dev"));
     }
 
-    /** @param use what can't be done with the folder: it can't be "written" */
+    /**
+     * Turns a failure into one with a message for the user.
+     *
+     * @param use completes the sentence "the folder can't be ...", for example "written"
+     */
     IOException explain(String use, IOException failure) {
         if (failure instanceof PlaceException || failure instanceof ClosedByInterruptException) {
             return failure;
@@ -91,7 +95,7 @@ final class FolderGuard {
                 what + (hasReason ? ((FileSystemException) failure).getReason() : failure.getMessage()), failure);
     }
 
-    /** Creates directories below the folder, but never the folder itself: it may be gone because its disk is. */
+    /** Creates directories below the folder, but never the folder itself: its disk may be unmounted. */
     void createDirectories(@Nullable Path directory) throws IOException {
         if (directory == null || directory.equals(folder) || Files.isDirectory(directory)) {
             return;
@@ -100,7 +104,7 @@ final class FolderGuard {
         try {
             Files.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
-            if (!Files.isDirectory(directory)) { // else another thread was faster
+            if (!Files.isDirectory(directory)) { // otherwise another thread just created it
                 throw e;
             }
         }

@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Lists the files in a folder and below in the order of their names, with one directory at a time in memory. */
+/** Lists the files in a folder and its subfolders, sorted by name. Reads one directory at a time. */
 final class FolderListing {
 
-    /** A directory that only root may read, on each disk with ext4. */
+    /** Every ext4 file system has this directory, and only root may read it. */
     private static final String LOST_AND_FOUND = "lost+found/";
 
     private static final long DIRECTORY = -1;
@@ -27,7 +27,7 @@ final class FolderListing {
     private final String prefix;
     private final Consumer<FileInfo> reader;
 
-    /** The directories around the one that is read: a link may lead back to one of them. */
+    /** The directories being read, from the top down. A symbolic link may lead back to one of them. */
     private final Set<Path> open = new HashSet<>();
 
     FolderListing(FolderGuard guard, String prefix, Consumer<FileInfo> reader) {
@@ -36,7 +36,11 @@ final class FolderListing {
         this.reader = reader;
     }
 
-    /** @param path of the directory within the folder, empty or with a slash at its end */
+    /**
+     * Lists a directory and its subdirectories.
+     *
+     * @param path the directory's path within the folder; empty, or ending in a slash
+     */
     void read(Path directory, String path) throws IOException {
         Path real = directory.toRealPath();
         if (!open.add(real)) {
@@ -57,7 +61,10 @@ final class FolderListing {
         open.remove(real);
     }
 
-    /** Sizes by names. A directory has a slash behind its name, by which what is in it finds its place among the others. */
+    /**
+     * Returns the sizes of a directory's entries by name. The names of subdirectories end in a slash, so that their
+     * files sort correctly among the others.
+     */
     private Map<String, Long> entries(Path directory, String path) throws IOException {
         Map<String, Long> entries = new TreeMap<>();
         try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {

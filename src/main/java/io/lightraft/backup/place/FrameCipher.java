@@ -16,12 +16,12 @@ import javax.crypto.spec.SecretKeySpec;
  */
 final class FrameCipher {
 
-    /** Bytes of the body in each frame; the last one may have fewer. */
+    /** The number of plaintext bytes in a frame. The last frame may have fewer. */
     static final int FRAME = 1 << 20;
 
     static final int TAG = 16;
 
-    /** The first size of the buffers: most files are small, and there are many. */
+    /** The initial buffer size. There are many files, and most are small. */
     static final int SMALL_FRAME = 1 << 16;
 
     private static final int NONCE = 12;
@@ -45,8 +45,10 @@ final class FrameCipher {
     }
 
     /**
-     * @return how many bytes {@code to} has now
-     * @throws IOException only when decrypting: these are not the bytes that were encrypted
+     * Encrypts or decrypts the next frame.
+     *
+     * @return the number of bytes written to {@code to}
+     * @throws IOException when decrypting, if these are not the bytes that were encrypted
      */
     int next(byte[] from, int length, boolean last, byte[] to) throws IOException {
         byte[] nonce = ByteBuffer.allocate(NONCE)

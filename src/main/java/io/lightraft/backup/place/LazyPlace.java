@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place that is opened at its first use, and again at each further one until that works: a node must start although the
- * file with the keys is not there yet.
+ * A place that is opened on first use. If that fails, the next use tries again. This lets a node start before its key
+ * file exists.
  */
 final class LazyPlace implements Place {
 

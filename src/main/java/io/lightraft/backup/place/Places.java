@@ -16,15 +16,16 @@ public final class Places {
 
     private Places() {}
 
-    /** Opens a place without using it yet: a disk may be mounted later, and a store may be away for now. */
+    /** Opens a place without accessing it yet: a disk may be mounted later, and a store may be down for now. */
     public static Place open(PlaceSettings settings) throws IOException {
         return open(settings, System.getenv());
     }
 
     /**
-     * For a node, which starts also while the keys can't be read: each use says so then.
+     * Returns a place that is opened on first use, so that a node can start while the keys can't be read. Until they
+     * can, every use fails with the reason.
      *
-     * @throws IOException when the settings mean no place
+     * @throws IOException if the settings don't describe a valid place
      */
     public static Place openLate(PlaceSettings settings) throws IOException {
         String to = settings.to().strip();
@@ -36,7 +37,11 @@ public final class Places {
         return new LazyPlace(settings);
     }
 
-    /** @param environment the variables from which the tools of AWS take keys, endpoint and region */
+    /**
+     * Opens a place with the given environment variables.
+     *
+     * @param environment the variables from which AWS tools take keys, endpoint and region
+     */
     public static Place open(PlaceSettings settings, Map<String, String> environment) throws IOException {
         BackupKey key = settings.keyFile() == null ? null : BackupKey.read(settings.keyFile());
         String to = settings.to().strip();
@@ -69,7 +74,7 @@ public final class Places {
             }
             String rest = to.substring(FILE.length()).replaceFirst("^//(localhost)?(?=/)", "");
             return rest.contains("%") ? Path.of(URI.create(FILE + "//" + rest)) : Path.of(rest);
-        } catch (IllegalArgumentException e) { // InvalidPathException is one
+        } catch (IllegalArgumentException e) { // includes InvalidPathException
             throw PlaceException.lasting(to + " is no path of a folder: " + e.getMessage(), e);
         }
     }

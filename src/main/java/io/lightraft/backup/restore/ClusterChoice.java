@@ -13,19 +13,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the branches of one cluster where several save to the same place, so that nobody restores another one's database
- * by chance.
+ * Picks the branches of one cluster when several clusters save to the same place, so that nobody restores the wrong
+ * database by accident.
  */
 public final class ClusterChoice {
 
     private ClusterChoice() {}
 
     /**
-     * The branches of one cluster. Those that can't be read, as they have another key, are among them only when there are
-     * no others.
+     * Returns the branches of one cluster. Branches that can't be read, for example with the wrong key, are returned
+     * only if there are no others.
      *
-     * @param cluster its name; empty where it isn't known
-     * @throws IOException when there are only others, or several and none is named
+     * @param cluster the cluster's name; empty if it isn't known
+     * @throws IOException if the named cluster has no backup here, or if there are several clusters and none is named
      */
     public static List<Branch> among(Place place, List<Branch> branches, String cluster) throws IOException {
         if (cluster.isEmpty() && branches.size() < 2) {

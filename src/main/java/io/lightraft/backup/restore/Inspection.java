@@ -18,10 +18,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The result of reading all files of a branch: which are damaged.
+ * The result of checking all copies and pieces of a branch for damage.
  *
- * @param usable the branch without them
- * @param faults in words, each with its file
+ * @param usable the branch without the damaged files
+ * @param faults one message for each damaged file, which names it
  */
 public record Inspection(Branch usable, List<String> faults) {
 
@@ -33,7 +33,11 @@ public record Inspection(Branch usable, List<String> faults) {
 
     private record FileCheck(String path, Future<?> check) {}
 
-    /** @throws PlaceException when the place is away */
+    /**
+     * Reads and checks all copies and pieces of a branch.
+     *
+     * @throws PlaceException if the place is temporarily unavailable
+     */
     public static Inspection of(Place place, Branch branch, RestoreProgress progress) throws IOException {
         Set<String> damaged = new HashSet<>();
         List<String> faults = new ArrayList<>();

@@ -29,8 +29,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores the state of a moment from a backup: takes the newest copy before it, and applies the entries from there. For
- * one thread.
+ * Restores a database to a point in time: takes the newest copy before that point, and applies the log from there. Not
+ * thread-safe.
  */
 public final class Restore {
 
@@ -45,7 +45,11 @@ public final class Restore {
     private final List<String> remarks = new ArrayList<>();
     private final Set<String> releases = new HashSet<>();
 
-    /** @param here this program, and the name of the cluster whose backup is meant; empty where that isn't known */
+    /**
+     * Prepares a restore from a place.
+     *
+     * @param here this release, and the name of the cluster to restore; the name is empty if it isn't known
+     */
     public Restore(Place place, BackupOrigin here, RestoreProgress progress) {
         this.place = place;
         this.here = here;
@@ -53,10 +57,10 @@ public final class Restore {
     }
 
     /**
-     * Makes the state of a moment, with Lightraft's own tables.
+     * Restores the database as of the target, including Lightraft's own tables.
      *
-     * @param branchId null for the one of this cluster that has the last writes before that moment
-     * @param file does not exist yet; what is left of it after a failure is the caller's to delete
+     * @param branchId the branch to use, or null for this cluster's branch with the latest writes before the target
+     * @param file the file to create; after a failure the caller must delete what is left of it
      */
     public RestoredState run(@Nullable String branchId, Target target, Path file) throws IOException {
         Archive archive = Archive.read(place);
@@ -85,9 +89,9 @@ public final class Restore {
     }
 
     /**
-     * Applies the log behind a copy, up to its end.
+     * Applies all of the log that follows a copy.
      *
-     * @param file that has the copy
+     * @param file the unpacked copy
      */
     RestoredState applyLog(Branch branch, CopyName from, Copy copy, Path file) throws IOException {
         return apply(new Start(branch, from), copy, Target.NEWEST, file);
@@ -99,12 +103,12 @@ public final class Restore {
                         "there is no branch " + branchId + " at " + place + "; the command backups lists them"));
     }
 
-    /** Restores from this copy, and from no other if it fails. */
+    /** Restores from the given copy, without falling back to an earlier one. */
     RestoredState run(CopyName from, Branch branch, Target target, Path file) throws IOException {
         return apply(new Start(branch, from), fetch(from, file), target, file);
     }
 
-    /** The copies before the moment, of the branch that has the most of what was before it; the newest first. */
+    /** Picks the branch that comes closest to the target, and returns its copies up to the target, newest first. */
     private List<Start> starts(List<Branch> branches, Target target) throws IOException {
         List<CopyName> all =
                 branches.stream().flatMap(branch -> branch.copies().stream()).toList();
@@ -131,7 +135,7 @@ public final class Restore {
                 .toList();
     }
 
-    /** The id of the branch with the last write before the moment. */
+    /** Returns the id of the branch with the latest write before the target. */
     private String nearest(List<Branch> branches, Target target) throws IOException {
         Map<String, Long> nearness = new TreeMap<>();
         for (Branch branch : branches) {
@@ -159,7 +163,7 @@ public final class Restore {
         }
     }
 
-    /** Remarks on branches that were saved later, but have no copy to begin with. */
+    /** Adds a remark for each branch that has later writes, but no copy to start from. */
     private void noteUnusable(List<Branch> branches, Branch chosen, Target target) {
         branches.stream()
                 .filter(branch -> branch.copies().isEmpty()
@@ -169,7 +173,7 @@ public final class Restore {
                         + ", but no copy of the state yet, without which they can't be restored."));
     }
 
-    /** Remarks on other branches that have a state of that moment. */
+    /** Adds a remark if other branches also cover the target. */
     private void noteOthers(List<Branch> branches, Branch chosen, Target target) {
         List<String> others = branches.stream()
                 .filter(branch -> !branch.id().equals(chosen.id()))
@@ -233,7 +237,7 @@ public final class Restore {
         }
     }
 
-    /** The entries before the first that lies beyond the target. */
+    /** Returns the entries of a piece up to the first one beyond the target, which is excluded. */
     private List<Entry> wanted(Branch branch, Piece piece, Target target) throws IOException {
         for (int i = 0; i < piece.entries().size(); i++) {
             if (target.isBefore(piece.entries().get(i))) {
@@ -244,7 +248,7 @@ public final class Restore {
         return piece.entries();
     }
 
-    /** Remarks if another release of SQLite wrote the log: it may have computed other results of the same statements. */
+    /** Adds a remark if another SQLite release wrote the log: the same statements may give different results. */
     private void noteRelease(Piece piece) {
         BackupOrigin origin = piece.origin();
         if (!origin.sqlite().equals(here.sqlite()) && releases.add(origin.sqlite())) {
@@ -255,8 +259,8 @@ public final class Restore {
     }
 
     /**
-     * A clock can be set back: then entries of that time follow behind the first later one. Where one was ahead, nobody can
-     * tell which entries are of that time.
+     * Adds a remark if a wrong clock affects the result. If a clock was set back, entries from before the target time
+     * follow the first later entry. If a clock was ahead, it is impossible to tell which entries belong.
      */
     private void noteWrongClocks(Branch branch, Piece piece, Entry beyond, Target target) throws IOException {
         if (target.millis() == Long.MAX_VALUE) {

@@ -1,6 +1,6 @@
 package io.lightraft.backup.restore;
 
-/** Called often with how far a restore has come. */
+/** Receives frequent updates on the progress of a restore. */
 public interface RestoreProgress {
 
     RestoreProgress NONE = (what, done, of) -> {};
@@ -15,8 +15,10 @@ public interface RestoreProgress {
     String FILES = "files";
 
     /**
-     * @param what is under way: one of the above
-     * @param of how much there is in all
+     * Reports progress.
+     *
+     * @param what the current phase: {@link #COPY}, {@link #LOG} or {@link #FILES}
+     * @param of the total for this phase
      */
     void at(String what, long done, long of);
 }

@@ -15,14 +15,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries a restore, to prove that a backup is good: the newest copy must have the hash that was recorded with it, the copy
- * before it must lead to the same content by way of the log, and the log behind must run to its end. For one thread.
+ * Runs a trial restore to prove that a backup is good. The newest copy must match its recorded hash. The previous copy
+ * plus the log must give the same content. The log after the newest copy must apply to its end. Not thread-safe.
  */
 public final class RestoreTrial {
 
     /**
-     * @param copy that was proven
-     * @param from the copy from which it was reached again; null for the first
+     * The result of a successful trial.
+     *
+     * @param copy the copy that was proven
+     * @param from the earlier copy from which its content was rebuilt, or null if there is none
      */
     public record Result(
             Branch branch, CopyName copy, @Nullable CopyName from) {}
@@ -32,7 +34,11 @@ public final class RestoreTrial {
     private final RestoreProgress progress;
     private final Path file;
 
-    /** @param file does not exist, and doesn't afterwards */
+    /**
+     * Prepares a trial.
+     *
+     * @param file a scratch file; it must not exist, and is deleted afterwards
+     */
     public RestoreTrial(Place place, BackupOrigin here, RestoreProgress progress, Path file) {
         this.place = place;
         this.here = here;
@@ -40,7 +46,11 @@ public final class RestoreTrial {
         this.file = file;
     }
 
-    /** @throws IOException when the backup isn't good, or that can't be found out, with the reason */
+    /**
+     * Runs the trial on the newest copy of a branch.
+     *
+     * @throws IOException if the backup is bad or can't be checked; the message says why
+     */
     public Result run(Branch branch) throws IOException {
         CopyName copy = branch.newestCopy()
                 .orElseThrow(() -> new IOException("there is no copy of the state in " + branch.id() + " at " + place));
@@ -66,13 +76,17 @@ public final class RestoreTrial {
         }
     }
 
-    /** Keeps a proof at the place, for all who look there. */
+    /** Stores a proof at the place, where other nodes and commands can see it. */
     public void record(Result proven, long nowMillis) throws IOException {
         byte[] text = ("copy " + proven.copy() + "\n").getBytes(StandardCharsets.US_ASCII);
         place.write(new Proof(proven.copy().folder(), proven.copy().index(), nowMillis).path(), out -> out.write(text));
     }
 
-    /** @param remarks that may say why they are not */
+    /**
+     * Throws if the hash differs from the one recorded with the copy.
+     *
+     * @param remarks remarks of the restore that may explain a difference
+     */
     private static void requireEqual(CopyName copy, String hash, String how, List<String> remarks) throws IOException {
         if (!hash.equals(copy.contentHash())) {
             throw new IOException("the copy of index " + copy.index() + ", " + how + ", has other content (" + hash

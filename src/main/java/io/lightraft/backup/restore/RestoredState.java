@@ -7,11 +7,11 @@ import java.util.List;
 /**
  * The result of a restore.
  *
- * @param copy from which it began
- * @param index of the last entry in it
- * @param term of that entry
- * @param clockMillis of the newest write in it, by the clock of its leader
- * @param remarks what the user should know, in sentences
+ * @param copy the copy that the restore started from
+ * @param index the index of the last applied entry
+ * @param term the term of that entry
+ * @param clockMillis the time of the newest write, by its leader's clock
+ * @param remarks what the user should know, in full sentences
  */
 public record RestoredState(Branch branch, Copy copy, long index, long term, long clockMillis, List<String> remarks) {
 

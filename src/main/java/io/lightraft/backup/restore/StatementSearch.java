@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lists the statements of a moment from the backup's log. So a user finds the one that did the damage, and the index before
- * it to restore to.
+ * Lists the statements in a backup's log around a given time. This lets a user find the statement that did the damage,
+ * and restore to the index before it.
  */
 public final class StatementSearch {
 
@@ -25,14 +25,18 @@ public final class StatementSearch {
     private static final int MAX_STATEMENTS = 100;
     private static final int MAX_CHARS = 200;
 
-    /** @param text with its values behind it, and cut where it is long */
+    /**
+     * One statement of the listing.
+     *
+     * @param text the SQL followed by its parameters, truncated if long
+     */
     public record Line(long index, long clockMillis, String text) {}
 
     private StatementSearch() {}
 
     /**
-     * The statements from a minute before to a minute after, in the order of the log; only the nearest where there are
-     * many. A damaged piece has a line that says so.
+     * Returns the statements from a minute before to a minute after the given time, in log order. If there are many,
+     * only the nearest are returned. A damaged piece gets a line that says so.
      */
     public static List<Line> around(Place place, Branch branch, long millis) throws IOException {
         long from = millis - AROUND.toMillis();

@@ -7,10 +7,10 @@ import io.lightraft.raft.api.Entry;
 import java.util.Comparator;
 
 /**
- * The moment to restore to: all entries up to an index, or up to a time.
+ * The point to restore to: all entries up to an index, or up to a time.
  *
- * @param index of the last entry that is wanted
- * @param millis no entry of a later clock is wanted
+ * @param index the index of the last entry to restore
+ * @param millis the latest timestamp to restore
  */
 public record Target(long index, long millis) {
 
@@ -29,8 +29,8 @@ public record Target(long index, long millis) {
     }
 
     /**
-     * Orders the copies of a branch that may be the start. Clocks may be wrong, so they only count where a time is asked for: one
-     * that was behind has later entries then.
+     * Orders the copies that a restore could start from, best last. Clocks may be wrong, so timestamps count only if
+     * the target is a time. Then a copy with a higher index but an earlier timestamp must not win.
      */
     Comparator<CopyName> newestLast() {
         Comparator<CopyName> byIndex = Comparator.comparing(CopyName::index);
@@ -39,14 +39,14 @@ public record Target(long index, long millis) {
                 : Comparator.comparing(CopyName::clockMillis).thenComparing(byIndex);
     }
 
-    /** Ranks branches for this moment: the highest is the best. A clock in the future is wrong, and doesn't count. */
+    /** Scores how close a branch comes to this target; higher is better. Timestamps in the future are ignored. */
     long nearness(Branch branch) {
         return index == Long.MAX_VALUE
                 ? branch.reachesUpTo(Math.min(millis, System.currentTimeMillis()))
                 : Math.min(index, reached(branch));
     }
 
-    /** The last index that the log gives from the last copy before this moment on. */
+    /** Returns the highest index that the log reaches from any copy at or before this target. */
     private long reached(Branch branch) {
         return branch.copies().stream()
                 .filter(this::isBehind)

@@ -1,4 +1,4 @@
-/** Restores databases from backups, and tries that out to prove that it works. Needs no cluster. */
+/** Restores databases from backups, and runs trial restores to prove that backups work. Needs no cluster. */
 @NullMarked
 package io.lightraft.backup.restore;
 

@@ -6,7 +6,7 @@ import io.lightraft.raft.log.LogStorage.CompactedException;
 import java.io.IOException;
 import java.util.List;
 
-/** This node's log as far as it is applied, for the backup to read. Thread-safe. */
+/** The applied part of this node's log, as the backup reads it. Thread-safe. */
 public interface AppliedLog {
 
     /** The index of the oldest entry that is still there. */
@@ -15,21 +15,24 @@ public interface AppliedLog {
     long appliedIndex();
 
     /**
-     * The first entry from an index on that did something else than what stands in the log; {@link Long#MAX_VALUE} for none.
-     * Nobody gets past it by running the log again.
+     * Returns the first entry from this index on whose effect differed from what the log says, or {@link
+     * Long#MAX_VALUE} if there is none. A replay of the log can't get past such an entry.
      */
     long alteredFrom(long index);
 
     /**
-     * Some entries from one on; at least one if there is one.
+     * Reads entries from {@code low} on. Returns at least one, if there is one.
      *
-     * @param high exclusive
-     * @throws CompactedException when the first is gone
-     * @throws IOException when the disk can't read them
+     * @param high the end index, exclusive
+     * @throws CompactedException if the first entry has been compacted away
+     * @throws IOException if the entries can't be read from disk
      */
     List<Entry> read(long low, long high, long maxBytes) throws IOException;
 
-    /** The clock of the last command up to an applied entry; 0 where this log can't tell, as behind a snapshot. */
+    /**
+     * Returns the timestamp of the last command up to an applied index, or 0 if the log doesn't have it, for example
+     * right after a snapshot.
+     */
     default long clockMillis(long index) {
         try {
             for (long at = index; at >= firstIndex(); ) {

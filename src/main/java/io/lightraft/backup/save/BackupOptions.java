@@ -5,8 +5,10 @@ import io.lightraft.sql.file.ClusterLimits;
 import java.time.Duration;
 
 /**
- * @param interval what may be missing after all machines are lost
- * @param kept for how long a restore to any moment is possible; zero for ever
- * @param limits of a new cluster
+ * The settings of the continuous backup.
+ *
+ * @param interval the time between saves, and so how much may be missing if all machines are lost
+ * @param kept how far back a point-in-time restore is possible; zero means forever
+ * @param limits the limits that a new cluster starts with
  */
 public record BackupOptions(PlaceSettings place, Duration interval, Duration kept, ClusterLimits limits) {}

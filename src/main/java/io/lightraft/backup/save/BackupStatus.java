@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of the continuous backup, as the leader reports it to all nodes.
  *
- * @param to where it goes
- * @param savedBy the node that saves the log, and tells this; null when there was none yet
- * @param branch the folder there
- * @param begun since when there is something
- * @param savedIndex up to which the log is there
- * @param unsavedSeconds the age of the oldest write that is not there yet, or that no restore gives, as the copy of the state
- *     before it is still to come; 0 when there is none
- * @param failure why nothing could be saved at the last try, in words; null when it could
- * @param warning what an operator should look at
- * @param copy the newest copy of the state
- * @param copyFailure why the last one could not be made
- * @param proven when a restore last gave what the cluster had
- * @param doubt why the last one did not, or was not tried
+ * @param to the place of the backup
+ * @param savedBy the node that saves the log and sent this status; null if there has been none yet
+ * @param branch the id of the folder being written
+ * @param begun when the branch began
+ * @param savedIndex the index up to which the log is saved
+ * @param unsavedSeconds the age of the oldest write that can't be restored yet, because it isn't saved or there is no
+ *     copy before it; 0 if there is none
+ * @param failure why the last attempt to save failed; null if it succeeded
+ * @param warning something that an operator should look into
+ * @param copy the newest copy of the database
+ * @param copyFailure why the last copy could not be made
+ * @param proven when a trial restore last matched the cluster's data
+ * @param doubt why the last trial restore failed or was not run
  */
 public record BackupStatus(
         String to,
@@ -42,7 +42,7 @@ public record BackupStatus(
     /**
      * The status that a node shows when no leader has reported for a while.
      *
-     * @param before what it was told at last; null for nothing
+     * @param before the last status that it received, or null
      */
     static BackupStatus silent(String to, @Nullable BackupStatus before, Duration silence) {
         String failure = "for " + silence.toSeconds() + " s no leader has said anything of the backup: either there is"
@@ -62,14 +62,14 @@ public record BackupStatus(
                 null);
     }
 
-    /** All that is wrong, in words. */
+    /** Returns the messages of all current problems. */
     public List<String> problems() {
         return Stream.of(failure, warning, copyFailure, doubt)
                 .flatMap(Stream::ofNullable)
                 .toList();
     }
 
-    /** What is wrong, by the names above; and when a restore was last proven. */
+    /** Returns the current problems, and the time of the last successful trial restore, by component name. */
     public Map<String, String> alarms() {
         Map<String, String> alarms = new LinkedHashMap<>();
         put(alarms, "failure", failure);
@@ -86,11 +86,18 @@ public record BackupStatus(
         }
     }
 
-    /** Since when nobody knows whether a restore gives what the cluster has; null when there is nothing to restore yet. */
+    /**
+     * Returns the time of the last successful trial restore, or else when the backup began. Returns null if there is
+     * nothing to restore yet.
+     */
     public @Nullable Instant unprovenSince() {
         return proven == null ? begun : proven;
     }
 
-    /** @param time of the last write in it */
+    /**
+     * A copy of the database in the backup.
+     *
+     * @param time the time of the last write in it
+     */
     public record SavedCopy(long index, Instant time) {}
 }

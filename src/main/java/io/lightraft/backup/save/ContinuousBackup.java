@@ -48,18 +48,18 @@ public final class ContinuousBackup implements AutoCloseable {
     private static final long POLL_MILLIS = 1000;
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
 
-    /** With less free space than this the log isn't kept for the backup. */
+    /** With less free disk space than this, unsaved log entries are no longer kept for the backup. */
     private static final long MIN_FREE_BYTES = 2L << 30;
 
     private static final int SHORT_READ_BYTES = 1 << 16;
 
-    /** Without a report for this long, the backup counts as forgotten: a new leader is elected and reports sooner. */
+    /** After this long without a report, assume that no node runs the backup. A new leader would report sooner. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
     /**
-     * The leader's report to another node, once a second.
+     * The leader's report to another node, sent once a second.
      *
-     * @param keptIndex entries behind it are needed
+     * @param keptIndex the node must keep the log entries after this index
      */
     private record LeaderReport(
             long keptIndex, BackupStatus status, @Nullable CopyOrder copy) {}
@@ -86,10 +86,14 @@ public final class ContinuousBackup implements AutoCloseable {
     private volatile long reportedNanos = System.nanoTime();
     private volatile long keptIndex;
 
-    /** This node stops, and saves the rest, whoever leads by now. */
+    /** Set when this node is stopping and will save the rest of the log, even if another node leads by then. */
     private volatile boolean savesLast;
 
-    /** @param directory for copies of the state; a start of the node empties it */
+    /**
+     * Creates a node's part in the backup; {@link #start} starts it.
+     *
+     * @param directory where copies of the database are made; emptied when the node starts
+     */
     public ContinuousBackup(
             BackupOptions options,
             Place place,
@@ -146,13 +150,13 @@ public final class ContinuousBackup implements AutoCloseable {
     }
 
     public void start() {
-        // Until the leader has said how far the backup is.
+        // Keep the whole log until the leader reports how much of it is saved.
         replica.maintenance().keepUnsaved(0);
         RepeatedTask.start(saving, this::saveIfLeading, 0, POLL_MILLIS);
         RepeatedTask.start(reporting, this::reportToAll, 0, POLL_MILLIS);
     }
 
-    /** Runs a step and logs its failure, as nobody looks at the result. */
+    /** Runs a step and logs any failure, because nobody checks the result. */
     private static void guard(Runnable step) {
         try {
             step.run();
@@ -167,7 +171,7 @@ public final class ContinuousBackup implements AutoCloseable {
             int asked = copies.node();
             CopyReport report = asked == nodeId ? maker.latest() : reports.get(asked);
             leader.saveAndCopy(Instant.now(), replica.appliedIndex(), status, report);
-        } else if (status.role() != NodeRole.LEADER && !savesLast) { // one that is only busy goes on later
+        } else if (status.role() != NodeRole.LEADER && !savesLast) { // a leader that isn't ready resumes later
             leader.stopLeading();
         }
     }
@@ -205,7 +209,7 @@ public final class ContinuousBackup implements AutoCloseable {
         }
     }
 
-    /** Takes a leader's report, and answers with this node's own. */
+    /** Handles the leader's report, and answers with this node's latest {@link CopyReport}. */
     public byte[] handle(long from, byte[] json) throws IOException {
         try {
             LeaderReport word = JSON.readValue(json, LeaderReport.class);
@@ -232,7 +236,7 @@ public final class ContinuousBackup implements AutoCloseable {
         }
     }
 
-    /** The state of the backup; null while no leader has reported it. Any thread. */
+    /** Returns the state of the backup, or null while no leader has reported it. Thread-safe. */
     public @Nullable BackupStatus status() {
         if (!saves()) {
             return isForgotten() ? BackupStatus.silent(place.toString(), reported, silence()) : reported;
@@ -273,7 +277,7 @@ public final class ContinuousBackup implements AutoCloseable {
             long now = System.currentTimeMillis();
             return log.read(next, applied + 1, SHORT_READ_BYTES).stream()
                     .mapToLong(Piece::clockMillis)
-                    .filter(clock -> clock > 0 && clock <= now) // one of a time to come would hide the others
+                    .filter(clock -> clock > 0 && clock <= now) // a future timestamp would hide the others
                     .mapToObj(clock -> (now - clock) / 1000.0)
                     .findFirst()
                     .orElse(0.0);
@@ -291,7 +295,7 @@ public final class ContinuousBackup implements AutoCloseable {
         return status.role() == NodeRole.LEADER && status.ready() && !InternalTables.isIncomplete(state.lineage());
     }
 
-    /** Whether no node that saves the log has told this one of it for a while. */
+    /** Whether this node has had no report from a saving leader for a while. */
     private boolean isForgotten() {
         return silence().compareTo(MAX_SILENCE) > 0;
     }
@@ -300,24 +304,24 @@ public final class ContinuousBackup implements AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - reportedNanos);
     }
 
-    /** Whether an alarm of this node counts: it saves the log, or hears of none that does. */
+    /** Whether this node should raise the backup's alarms: it saves the log, or it hears from no node that does. */
     public boolean knowsBest() {
         return saves() || isForgotten();
     }
 
-    /** Has the leader make a copy of the state soon. */
+    /** Asks for a copy of the database to be made soon. Has an effect on the leader. */
     public void askForCopy() {
         saving.execute(leader::askForCopy);
     }
 
-    /** To be called when the node is told to stop, before another one leads. */
+    /** Call this when the node is told to stop, before it transfers leadership. */
     public void prepareStop() {
         savesLast = replica.status().role() == NodeRole.LEADER;
     }
 
     /**
-     * To be called when the node stops: saves what there is, but doesn't wait long. A node that led does so though another
-     * one leads by now, as that may be stopping, too; what both save does no harm.
+     * Saves the rest of the log when the node stops, waiting no longer than the timeout. A former leader does this even
+     * if another node leads by now, because that node may be stopping too. Saving entries twice is harmless.
      */
     public void finish(Duration timeout) {
         Integer leaderId = replica.status().leaderId();
@@ -346,7 +350,7 @@ public final class ContinuousBackup implements AutoCloseable {
         return known != null && known.savedIndex() >= replica.appliedIndex();
     }
 
-    /** Before the log is closed. */
+    /** Stops the backup. Call this before the log is closed. */
     @Override
     public void close() {
         leader.stop();

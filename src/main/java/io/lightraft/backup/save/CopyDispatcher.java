@@ -10,15 +10,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has one node at a time make a copy of the state, and waits for its report. Followers come first, as a copy would slow
- * down writes on the leader. Owned by the backup's thread, except {@link #orderFor}.
+ * Asks one node at a time to make a copy of the database, and waits for its report. Prefers followers, because a copy
+ * would slow down writes on the leader. Used by the backup thread only, except for {@link #orderFor}.
  */
 final class CopyDispatcher {
 
-    /** After so much silence another node is asked. */
+    /** If a node doesn't report for this long, another node is asked. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** The longest that a copy may take; after that something hangs. */
+    /** The longest that a copy may take. After that it is assumed to hang. */
     private static final Duration MAX_DURATION = Duration.ofDays(1);
 
     private record Assignment(CopyOrder order, int nodeId, Pause longest) {}
@@ -32,7 +32,7 @@ final class CopyDispatcher {
         this.self = self;
     }
 
-    /** The order that a node has now; null for none. Any thread. */
+    /** Returns the node's current order, or null if it has none. Thread-safe. */
     @Nullable
     CopyOrder orderFor(int nodeId) {
         Assignment now = given;
@@ -63,8 +63,10 @@ final class CopyDispatcher {
     }
 
     /**
-     * @param report of the node that was asked; null when nothing came
-     * @return the report once the order is done with, also if in vain; null while it isn't
+     * Checks whether the current order has ended.
+     *
+     * @param report the latest report of the node that was asked, or null if there is none
+     * @return the final report once the order has succeeded or failed, otherwise null
      */
     @Nullable
     CopyReport checkReport(@Nullable CopyReport report, Instant now) {
@@ -73,7 +75,7 @@ final class CopyDispatcher {
             return null;
         }
         CopyReport its = report != null && report.order() == waiting.order().number() ? report : null;
-        if (its != null || report != null && report.underWay()) { // for the leader before, perhaps
+        if (its != null || report != null && report.underWay()) { // it may still be busy for the previous leader
             silence = new Pause(now, TIMEOUT);
         }
         CopyReport done = its == null || its.underWay() ? null : its;
@@ -91,7 +93,7 @@ final class CopyDispatcher {
         return end;
     }
 
-    /** The node that was asked; this one when none was. */
+    /** Returns the node that has the current order, or this node if there is no order. */
     int node() {
         Assignment now = given;
         return now == null ? self : now.nodeId();

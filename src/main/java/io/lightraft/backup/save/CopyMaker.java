@@ -27,13 +27,16 @@ final class CopyMaker implements AutoCloseable {
     private static final Logger logger = LoggerFactory.getLogger(CopyMaker.class);
     private static final long POLL_MILLIS = 50;
 
-    /** A node that lags behind for longer is the wrong one. */
+    /** How long this node may take to catch up. If it lags for longer, another node should make the copy. */
     private static final Duration CATCH_UP = Duration.ofMinutes(1);
 
-    /** A node compares itself with the others once a second. What it finds then was wrong in the copy, too. */
+    /**
+     * How long to wait after taking a copy before trusting it. Nodes compare their state once a second, and a
+     * difference found in this time is in the copy too.
+     */
     private static final long COMPARISON_MILLIS = 2_500;
 
-    /** What copies need of this node. */
+    /** The parts of this node that are needed to make a copy. */
     record Source(
             StateFile state,
             Path file,
@@ -51,10 +54,12 @@ final class CopyMaker implements AutoCloseable {
     private volatile @Nullable CopyReport latest;
     private volatile @Nullable Process process;
 
-    /** The last line of the process that was no report; it may say why the process ended. */
+    /** The last output line of the child process that wasn't a report. It may say why the process ended. */
     private volatile String lastOutput = "";
 
-    /** @param directory for files; a start of the node empties it */
+    /**
+     * @param directory where temporary files go; emptied when the node starts
+     */
     CopyMaker(Source source, Place place, PlaceSettings settings, Path directory, int nodeId) {
         this.source = source;
         this.place = place;
@@ -63,13 +68,13 @@ final class CopyMaker implements AutoCloseable {
         threads = new DaemonThreads(nodeId, "backup-copy");
     }
 
-    /** Null when there was none since the start. */
+    /** Returns the report on the latest order, or null if there was none since the node started. */
     @Nullable
     CopyReport latest() {
         return latest;
     }
 
-    /** Begins with an order, unless it was done already or another one is under way. */
+    /** Starts work on an order, unless it is already done or another one is in progress. */
     synchronized void make(CopyOrder order) {
         CopyReport before = latest;
         boolean isNews = before == null || !before.underWay() && before.order() != order.number();
@@ -92,7 +97,7 @@ final class CopyMaker implements AutoCloseable {
         }
     }
 
-    /** @return the clock of the last write in it */
+    /** Copies the database to the file, and returns the timestamp of the last write in it. */
     private long copy(long leastIndex, Path file) throws IOException {
         awaitApplied(leastIndex);
         new SpareDiskSpace(directory).checkFor(Files.size(source.file()));
@@ -117,7 +122,12 @@ final class CopyMaker implements AutoCloseable {
         }
     }
 
-    /** @param clockMillis of the last write in the file; 0 where there is no file, and only a restore is to be tried */
+    /**
+     * Stores the copy and runs a trial restore, in a child process if there is enough memory.
+     *
+     * @param clockMillis the timestamp of the last write in the file; 0 if there is no file and only the trial is
+     *     wanted
+     */
     private void upload(String folder, Path file, long clockMillis) throws IOException {
         BackupOrigin origin = source.origin().get();
         long heapMib = CopyProcess.heapMib(FreeMemory.bytes());

@@ -1,11 +1,11 @@
 package io.lightraft.backup.save;
 
 /**
- * The leader's order to a node to make a copy of the state. It is repeated until it is done.
+ * The leader's order to a node to make a copy of the database. The leader repeats it until it is done.
  *
- * @param number by which the answer is known
- * @param folder of the backup that gets the copy
- * @param leastIndex that it must have, as its branch has no entries before, or a load
- * @param provenIndex of the newest copy, if only a restore is to be tried; 0 for a new copy
+ * @param number identifies the order in the node's report
+ * @param folder the backup folder that gets the copy
+ * @param leastIndex the lowest acceptable index of the copy: the start of the branch, or the last database load
+ * @param provenIndex the index of the newest copy if only a trial restore is wanted; 0 to make a new copy
  */
 record CopyOrder(long number, String folder, long leastIndex, long provenIndex) {}

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@link CopyUpload} in a process of its own with low priority, as Linux has none for threads. It is this program
- * again, with the command {@link #COMMAND}.
+ * Runs {@link CopyUpload} in a child process with low priority, because Java's thread priorities have no effect on
+ * Linux. The child is this same program, run with the command {@link #COMMAND}.
  */
 public final class CopyProcess {
 
@@ -25,12 +25,12 @@ public final class CopyProcess {
     public static final String LINEAGE = "--lineage";
 
     /**
-     * The option with the clock of the last write in the copy, in milliseconds. Without it there is no copy, and only a
-     * restore is tried.
+     * The option that gives the timestamp of the last write in the copy, in milliseconds. Without it there is no copy
+     * to store, and only a trial restore is run.
      */
     public static final String CLOCK = "--clock";
 
-    /** A line that begins with this, or one of the next two, is a report; all others are noise. */
+    /** Output lines that start with this, {@link #PROVEN} or {@link #FAILED} are reports. All others are noise. */
     public static final String STORED = "stored ";
 
     public static final String PROVEN = "proven ";
@@ -51,16 +51,21 @@ public final class CopyProcess {
     private CopyProcess() {}
 
     /**
-     * The heap that such a process may have; 0 when there is no memory for one.
+     * Returns the heap size for the child process, or 0 if there isn't enough memory for one.
      *
-     * @param freeBytes what the machine, or the container, has left
+     * @param freeBytes the free memory of the machine or container
      */
     static long heapMib(long freeBytes) {
-        long heap = Math.min(MAX_MIB, freeBytes / MIB / 2); // SQLite and the JVM need some beside it
+        long heap = Math.min(MAX_MIB, freeBytes / MIB / 2); // SQLite and the JVM also need memory off the heap
         return heap < MIN_MIB ? 0 : heap;
     }
 
-    /** @param clockMillis of the last write in the file; 0 where there is no file, and only a restore is to be tried */
+    /**
+     * Builds the command line of the child process.
+     *
+     * @param clockMillis the timestamp of the last write in the file; 0 if there is no file and only the trial is
+     *     wanted
+     */
     static List<String> command(
             long heapMib, PlaceSettings settings, BackupOrigin origin, String folder, Path file, long clockMillis) {
         List<String> command = new ArrayList<>(List.of(
@@ -95,8 +100,8 @@ public final class CopyProcess {
     }
 
     /**
-     * The system properties that this JVM was started with, as for certificates, proxies and folders; but not its port for
-     * JMX.
+     * Returns the JVM arguments that the child inherits: system properties, such as those for certificates, proxies and
+     * folders. The JMX properties are left out, because this JVM has the port.
      */
     static List<String> inherited(List<String> jvmArguments) {
         return jvmArguments.stream()
@@ -120,12 +125,12 @@ public final class CopyProcess {
         }
     }
 
-    /** The file in which it tries a restore. It deletes that at its end, unless it is killed. */
+    /** Returns the child's scratch file for the trial restore. The child deletes it on exit, unless it is killed. */
     public static Path scratchOf(Path file) {
         return Path.of(file + "-restored");
     }
 
-    /** Starts it; without {@code nice} where there is none. */
+    /** Starts the child process. Runs it without {@code nice} if that isn't installed. */
     static Process start(List<String> command) throws IOException {
         try {
             return builder(command).start();
@@ -137,12 +142,13 @@ public final class CopyProcess {
 
     private static ProcessBuilder builder(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        // They are made for the node: its heap, or its collector, beside those above would end the process at once.
+        // These options are meant for the node. Its heap size or garbage collector would conflict with the child's own
+        // options, and the child would exit at once.
         builder.environment().keySet().removeAll(OPTIONS_OF_NODE);
         return builder;
     }
 
-    /** Reads the lines that it prints, until it ends. Its input stays open, by which it knows that its node lives. */
+    /** Reads the child's output until it ends. The child's stdin stays open: that shows it that its node is alive. */
     static void follow(Process process, Consumer<String> line) throws IOException {
         try (BufferedReader said =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {

@@ -5,13 +5,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's report on the last copy that it was asked to make.
  *
- * @param order the number of the request
- * @param index that it has; 0 while that isn't known
- * @param isStored whether it is at the place
- * @param clockMillis of the log as of that index; 0 where no new copy was wanted
- * @param failure why there is none, in words
- * @param provenMillis when a restore gave the same; 0 when that was not found out
- * @param doubt why not, in words
+ * @param order the number of the {@link CopyOrder}
+ * @param index the copy's index; 0 while it isn't known
+ * @param isStored whether the copy is stored at the place
+ * @param clockMillis the log's timestamp at that index; 0 if no new copy was wanted
+ * @param failure why the copy could not be made
+ * @param provenMillis when a trial restore matched the copy; 0 if none has
+ * @param doubt why the trial restore failed or was not run
  */
 record CopyReport(
         long order,
@@ -27,7 +27,7 @@ record CopyReport(
         return new CopyReport(order.number(), true, order.provenIndex(), order.provenIndex() > 0, 0, null, 0, null);
     }
 
-    /** The copy is taken, and not stored yet. The leader saves the log up to there meanwhile. */
+    /** Reports that the copy is taken but not stored yet. Meanwhile the leader saves the log up to its index. */
     CopyReport taken(long newIndex) {
         return new CopyReport(order, true, newIndex, false, 0, null, 0, null);
     }
@@ -40,7 +40,7 @@ record CopyReport(
         return new CopyReport(order, true, index, true, clockMillis, null, nowMillis, null);
     }
 
-    /** Something went wrong: a failure before the copy was stored, a doubt about it afterwards. */
+    /** Reports a problem: as {@code failure} before the copy is stored, as {@code doubt} afterwards. */
     CopyReport failed(String reason) {
         return isStored
                 ? new CopyReport(order, underWay, index, true, clockMillis, null, 0, reason)

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when a copy of the state is due, so that a restore never takes long. Owned by the backup's thread. */
+/** Decides when a copy of the database is due, so that a restore never takes long. For the backup thread only. */
 final class CopySchedule {
 
-    /** How long a restore may take to apply the log behind the newest copy. */
+    /** How long a restore may take to apply the log after the newest copy. */
     private static final Duration MAX_REPLAY = Duration.ofMinutes(10);
 
     /** The age at which a copy, or its proof, is due again. */
@@ -17,7 +17,7 @@ final class CopySchedule {
     /**
      * The newest copy of the branch.
      *
-     * @param madeAt the clock of the last write in it
+     * @param madeAt the time of the last write in it
      */
     record Newest(long index, Instant madeAt, BackupOrigin origin) {}
 
@@ -26,16 +26,20 @@ final class CopySchedule {
     private @Nullable Newest newest;
     private boolean asked;
 
-    /** The time until the last proof is too old. Without writes there is no new copy, but a disk may lose what it has. */
+    /** Runs until the last proof is too old. Even an unchanged copy needs new proofs, as a disk may lose data. */
     private Pause proven = Pause.NONE;
 
-    /** @param provenAt when a restore last gave the same as this copy; null for never */
+    /**
+     * Resets the schedule for a branch with the given newest copy.
+     *
+     * @param provenAt when a trial restore last matched this copy; null if never
+     */
     void branchIs(@Nullable Newest copyThere, @Nullable Instant provenAt, Instant now) {
         newest = copyThere;
         proven = provenAt == null ? Pause.NONE : new Pause(provenAt, MAX_AGE);
         copying.reset();
         proving.reset();
-        proving.failed(now); // somebody may be at it
+        proving.failed(now); // another node may be running a trial right now
     }
 
     @Nullable
@@ -43,7 +47,7 @@ final class CopySchedule {
         return newest;
     }
 
-    /** An operator wants one now. */
+    /** Makes a copy due at once, as when an operator asks for one. */
     void ask() {
         asked = true;
         copying.reset();
@@ -66,22 +70,22 @@ final class CopySchedule {
         proving.reset();
     }
 
-    /** @return when it is tried again */
+    /** Records a failed trial restore, and returns the time of the next attempt. */
     Instant notProven(Instant now) {
         return proving.failed(now);
     }
 
-    /** Whether the newest copy is to be proven, or has to be again. */
+    /** Whether a trial restore of the newest copy is due, for the first time or again. */
     boolean wantsProof(Instant now) {
         return newest != null && proven.isOver(now) && proving.areDue(now);
     }
 
     /**
-     * Why a copy is due, in words; null when none is.
+     * Returns why a copy is due, as text for the log, or null if none is due.
      *
-     * @param savedIndex up to which the log is saved
-     * @param loadIndex up to which a whole database was loaded last; 0 for none
-     * @param perEntry how long it took to apply one, on average
+     * @param savedIndex the index up to which the log is saved
+     * @param loadIndex an index at or soon after the last load of a whole database; 0 if there was none
+     * @param perEntry the average time to apply one entry
      */
     @Nullable
     String reason(Instant now, BackupOrigin here, long savedIndex, long loadIndex, Duration perEntry) {
@@ -106,7 +110,7 @@ final class CopySchedule {
         if (perEntry.multipliedBy(Math.max(0, behind)).compareTo(MAX_REPLAY) > 0) {
             return "a restore would run the log for more than " + MAX_REPLAY.toMinutes() + " minutes";
         }
-        // Where it is of years to come, a clock was wrong.
+        // abs(): a copy dated far in the future was made with a wrong clock, and is replaced too.
         return behind > 0 && Duration.between(last.madeAt(), now).abs().compareTo(MAX_AGE) > 0
                 ? "the newest one is " + MAX_AGE.toDays() + " days old"
                 : null;

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stores a copy of the state in the backup: hashes, packs and sends it, and tries a restore. As this takes much CPU it runs
- * in a process of its own where possible, see {@link CopyProcess}.
+ * Stores a copy of the database in the backup: hashes, compresses and uploads it, then runs a trial restore. This takes
+ * a lot of CPU, so it runs in a child process where possible, see {@link CopyProcess}.
  */
 public final class CopyUpload {
 
@@ -29,8 +29,10 @@ public final class CopyUpload {
     private final String folder;
 
     /**
-     * @param origin whose state it is
-     * @param folder at the place, which gets the copy
+     * Prepares an upload.
+     *
+     * @param origin the cluster and release that the copy comes from
+     * @param folder the backup folder that gets the copy
      */
     public CopyUpload(Place place, BackupOrigin origin, String folder) {
         this.place = place;
@@ -39,8 +41,10 @@ public final class CopyUpload {
     }
 
     /**
-     * @param file a copy that nobody else uses; its caller deletes it
-     * @param clockMillis of the last write in it
+     * Hashes the copy and stores it at the place.
+     *
+     * @param file a copy that nobody else uses; the caller deletes it
+     * @param clockMillis the timestamp of the last write in it
      */
     public CopyName store(Path file, long clockMillis) throws IOException {
         AppliedState state = DetachedState.stateOf(file);
@@ -50,7 +54,7 @@ public final class CopyUpload {
         return name;
     }
 
-    /** Tries a restore up to the newest copy, and keeps the proof at the place. */
+    /** Runs a trial restore up to the newest copy, and stores the proof at the place. */
     public void prove(Path scratch) throws IOException {
         SpareDiskSpace room = new SpareDiskSpace(Directories.of(scratch));
         RestoreTrial trial = new RestoreTrial(place, origin, (what, done, of) -> room.check(), scratch);
@@ -60,7 +64,10 @@ public final class CopyUpload {
         trial.record(trial.run(branch), System.currentTimeMillis());
     }
 
-    /** The leader saves the log at once when it hears of the copy, but that takes time. A trial without it fails, and says so. */
+    /**
+     * Waits a limited time until the log up to the copy is saved. The leader saves it as soon as it hears of the copy,
+     * but that takes a while. If the log is still missing then, the trial fails and says so.
+     */
     public void awaitLog(CopyName copy) throws IOException {
         for (long pause = FIRST_PAUSE_MILLIS; pause < MAX_WAIT_MILLIS && !isLogThere(copy); pause *= 2) {
             try {

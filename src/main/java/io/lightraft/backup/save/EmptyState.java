@@ -14,22 +14,26 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The empty database with which a cluster begins, as the first copy in its backup. With the log behind it, everything can
- * be restored before a real copy is made.
+ * The empty database that a cluster starts with, stored as the first copy in its backup. Together with the log, it
+ * allows a full restore before any real copy is made.
  *
- * @param directory for a file
- * @param limits of a new cluster
+ * @param directory where the temporary file goes
+ * @param limits the limits that a new cluster starts with
  */
 record EmptyState(Path directory, ClusterLimits limits) {
 
     static final long INDEX = ClusterBootstrap.FIRST_INDEX;
 
-    /** @param clockMillis of the first write */
+    /**
+     * Creates the empty database and stores it at the place.
+     *
+     * @param clockMillis the timestamp of the cluster's first write
+     */
     void store(Place place, BackupOrigin origin, String folder, long clockMillis) throws IOException {
         Path file = directory.resolve("backup-" + UUID.randomUUID());
         try {
             try (SqliteStateMachine state = SqliteStateMachine.open(file, limits)) {
-                // A restore has no use for the members.
+                // A restore ignores the membership, so any will do.
                 state.bootstrap(new AppliedEntry(INDEX, ClusterBootstrap.FIRST_TERM, ConfState.ofVoters(List.of(1L))));
             }
             new CopyUpload(place, origin, folder).store(file, clockMillis);

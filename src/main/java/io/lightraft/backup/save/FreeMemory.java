@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The memory that this machine, or its container, has left for another process. Known on Linux only; elsewhere there is
- * enough.
+ * Finds how much memory this machine, or its container, has left for another process. This works on Linux only;
+ * elsewhere memory counts as unlimited.
  */
 final class FreeMemory {
 
@@ -25,7 +25,7 @@ final class FreeMemory {
         return kib == Long.MAX_VALUE ? kib : kib << 10;
     }
 
-    /** Files that are cached go when somebody needs the memory. */
+    /** Returns the container's free memory. Inactive file cache counts as free, as the kernel drops it on demand. */
     static long ofContainer(Path cgroup) {
         long most = number(cgroup.resolve("memory.max"), "");
         long used = number(cgroup.resolve("memory.current"), "");

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Finds loads of whole databases in the log. A large load has several parts and counts with the entry behind them, also if
- * this node has not seen the first part, as another leader may have saved it.
+ * Detects loads of whole databases in the log. A large load comes in parts, and counts at the entry that completes
+ * them. If this node never saw the first part (another leader may have saved it), it assumes a load.
  */
 final class LoadWatch {
 
     private static final int MAX_UNDER_WAY = 100;
 
-    /** Whether commands that came in parts are loads. */
+    /** By command id: whether a command that comes in parts is a load. */
     private final Map<UUID, Boolean> seen = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<UUID, Boolean> eldest) {
@@ -27,7 +27,7 @@ final class LoadWatch {
         }
     };
 
-    /** Whether a load is done with one of these. May be asked again. */
+    /** Whether one of these entries completes a load. May be called again with the same entries. */
     boolean isIn(List<Entry> entries) {
         boolean found = false;
         for (Entry entry : entries) {
@@ -45,7 +45,7 @@ final class LoadWatch {
             seen.put(part.command(), CommandCodec.isLoad(part.bytes(), 0));
         }
         return command instanceof Command.Assembled whole
-                && whole.parts() != Integer.MAX_VALUE // with which its sender gives up
+                && whole.parts() != Integer.MAX_VALUE // this value means that the sender gave up
                 && seen.getOrDefault(whole.command(), true);
     }
 }

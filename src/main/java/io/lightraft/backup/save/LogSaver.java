@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the applied log to the backup, piece by piece. It goes on with an existing branch only if this log has the entries
- * of the branch's last piece, byte for byte; else it begins another branch. For one thread, except {@link #progress} and
- * {@link #leaderSavesTo}.
+ * Saves the applied log to the backup, piece by piece. It continues an existing branch only if this log has the entries
+ * of the branch's last piece, byte for byte. Otherwise it starts a new branch. Not thread-safe, except for {@link
+ * #progress}, {@link #savesTo} and {@link #leaderSavesTo}.
  */
 final class LogSaver {
 
@@ -34,23 +34,24 @@ final class LogSaver {
     static final long PIECE_BYTES = 16 << 20;
 
     /**
-     * How far to look back for an entry with a command. Without writes, each change of the leader adds an entry without
-     * one.
+     * How many entries to search backwards for one with a command. Each leader change adds an entry without a command,
+     * and these pile up while there are no writes.
      */
     private static final int MAX_WITHOUT_COMMAND = 1_000;
 
-    /** How long a new leader may take to apply what the one before has saved. */
+    /** How long a new leader may take to apply the entries that the previous leader has saved. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * How far the log is saved.
      *
-     * @param branch as of its choice, without the pieces: there may be hundreds of thousands
-     * @param savedIndex up to which the log is at the place
-     * @param branchBegins the branch has all entries behind this index
-     * @param provingIndex the log is needed from here on, for the next leader to prove that it goes on with the branch
-     * @param loadIndex up to which a whole database was loaded last; 0 for none
-     * @param warning what an operator should look at; null for nothing
+     * @param branch the branch as it was when chosen, without its pieces: there may be hundreds of thousands
+     * @param branchBegins the branch has all entries after this index
+     * @param savedIndex the index up to which the log is saved
+     * @param provingIndex the log must be kept from this index on, so that the next leader can verify that its log
+     *     continues the branch
+     * @param loadIndex an index at or soon after the last load of a whole database; 0 if there was none
+     * @param warning something that an operator should look into, or null
      */
     record Progress(
             Branch branch,
@@ -71,14 +72,15 @@ final class LogSaver {
 
     private final LoadWatch loads = new LoadWatch();
 
-    /** The empty database for the first branch of a new cluster; null if it began before this process. */
+    /** The empty database for a new cluster's first branch. Null if the cluster is older than this process. */
     private @Nullable EmptyState emptyState;
 
     /** The index where the last new branch began. */
     private long begunAt = -1;
 
     /**
-     * The folder that has this cluster's last files, as far as this process has seen: that of a copy of its disks has not.
+     * The id of the folder that this cluster last saved to. Kept in memory only, so a cluster started from a copy of
+     * the disks doesn't know it.
      */
     private volatile @Nullable String own;
 
@@ -93,18 +95,22 @@ final class LogSaver {
         emptyState = newEmptyState;
     }
 
-    /** @param id of the folder in which the leader saves; null while it has no file there */
+    /**
+     * Remembers the folder that the leader saves to.
+     *
+     * @param id the folder's id; null while the leader has no file there
+     */
     void leaderSavesTo(@Nullable String id) {
         own = id == null ? own : id;
     }
 
-    /** The folder in which this cluster has saved last; null for none. Any thread. */
+    /** Returns the id of the folder that this cluster last saved to, or null if none is known. Thread-safe. */
     @Nullable
     String savesTo() {
         return own;
     }
 
-    /** Null until {@link #save} has found its branch. Any thread. */
+    /** Returns how far the log is saved, or null until {@link #save} has chosen a branch. Thread-safe. */
     @Nullable
     Progress progress() {
         return progress;
@@ -116,7 +122,7 @@ final class LogSaver {
         catchingUp = null;
     }
 
-    /** Saves all that is applied. What has arrived when this fails is not sent again. */
+    /** Saves all applied entries. After a failure, the pieces that were already stored are not sent again. */
     void save() throws IOException {
         long applied = log.appliedIndex();
         Progress now = progress == null ? findBranch(applied) : progress;
@@ -132,7 +138,10 @@ final class LogSaver {
         progress = now;
     }
 
-    /** Reads entries for the backup; empty if the first is gone, is damaged, or had another effect than the log says. */
+    /**
+     * Reads entries for the backup. Returns none if the first entry is compacted away or damaged, or if its effect
+     * differed from what the log says.
+     */
     private List<Entry> read(long first, long last) throws IOException {
         long high = Math.min(log.alteredFrom(first), last + 1);
         List<Entry> entries = new ArrayList<>();
@@ -170,7 +179,10 @@ final class LogSaver {
         return progress;
     }
 
-    /** Null while it can't be told: this node may not have applied yet what the leader before has saved. */
+    /**
+     * Chooses the branch to continue, or starts a new one. Returns null if it is too early to decide: this node may not
+     * have applied yet what the previous leader saved.
+     */
     private @Nullable Progress findBranch(long applied) throws IOException {
         Archive archive = Archive.read(place);
         List<FolderName> folders = archive.newestFirst();
@@ -201,7 +213,7 @@ final class LogSaver {
             otherFolder = otherFolder == null ? folder.id() : otherFolder;
         }
         if (emptyState() != null && firstClock(applied) == 0) {
-            return null; // the cluster's first command is under way
+            return null; // the cluster's first command isn't applied yet
         }
         return begin(
                 applied,
@@ -210,10 +222,10 @@ final class LogSaver {
     }
 
     /**
-     * Whether another has begun to save here since, with the same data up to then: a copy of this cluster's disks. To be asked
-     * until there is a warning.
+     * Whether a clone of this cluster, started from a copy of its disks, has since begun to save to this place. Always
+     * false once there is a warning.
      *
-     * @param recent what was begun lately
+     * @param recent the folders created recently
      */
     boolean hasCompany(Archive recent) throws IOException {
         Progress now = progress;
@@ -236,22 +248,22 @@ final class LogSaver {
     }
 
     /**
-     * Continues in another folder at the next save, so that a restore can tell this cluster from another one with the same
-     * beginning.
+     * Makes the next save start a new folder, so that a restore can distinguish this cluster from a clone with the same
+     * early history.
      */
     void beginElsewhere() {
         forget();
         own = null;
     }
 
-    /** @param otherFolder a folder that has other entries in the places of this log's */
+    /** Returns the warning about a folder whose entries differ from this log's at the same indexes. */
     private String otherWrites(String otherFolder) {
         return otherFolder + " at " + place
                 + " has writes that this cluster doesn't have: its disks were set back, or another"
                 + " cluster saves to the same place.";
     }
 
-    /** Null unless the leader before has saved to a folder that isn't there. */
+    /** Returns a warning if the previous leader saved to a folder that this node can't see, otherwise null. */
     private @Nullable String missingFolder(List<FolderName> folders) {
         String before = own;
         return before == null || folders.stream().anyMatch(folder -> folder.id().equals(before))
@@ -275,12 +287,12 @@ final class LogSaver {
         return catchingUp.isOver(now);
     }
 
-    /** Null when it has none that can be read, as with another key. */
+    /** Reads the branch's last piece. Returns null if there is none, or it can't be read (wrong key, for example). */
     private @Nullable Piece lastPiece(Branch branch) throws IOException {
         return lastPiece(branch, Long.MAX_VALUE);
     }
 
-    /** The last one that ends before an index. */
+    /** Reads the last piece that ends before the given index. */
     private @Nullable Piece lastPiece(Branch branch, long before) throws IOException {
         PieceName last = branch.pieces().stream()
                 .filter(piece -> piece.last() < before)
@@ -299,9 +311,10 @@ final class LogSaver {
     }
 
     /**
-     * Where the last entries begin that this log has, too, with one command at least: others look the same in any history.
+     * Compares the end of the branch with this log, back to an entry with a command. Entries without one prove nothing:
+     * they look the same in any history.
      *
-     * @return 0 when it has others there
+     * @return the first index compared, or 0 if this log has different entries or no longer has them
      */
     private long provingIndex(Branch branch, Piece last) throws IOException {
         for (Piece piece = last; piece != null; piece = lastPiece(branch, piece.first())) {
@@ -325,7 +338,10 @@ final class LogSaver {
         return entries.stream().anyMatch(entry -> Piece.clockMillis(entry) > 0);
     }
 
-    /** A new branch begins with the last command that the log has, by which the next leader knows it. */
+    /**
+     * Returns the index after which a new branch starts. The branch includes the log's last command, so that the next
+     * leader can recognize it.
+     */
     private long beginning(long applied) throws IOException {
         for (long index = applied; index >= log.firstIndex() && index > applied - MAX_WITHOUT_COMMAND; index--) {
             List<Entry> entry = read(index, index);
@@ -336,7 +352,7 @@ final class LogSaver {
         return Math.max(log.firstIndex(), applied) - 1;
     }
 
-    /** Null where it isn't known, or the log begins later. */
+    /** Returns the empty database if it is known and the log still has its first entry, otherwise null. */
     private @Nullable EmptyState emptyState() {
         return log.firstIndex() == EmptyState.INDEX + 1 ? emptyState : null;
     }
@@ -350,9 +366,9 @@ final class LogSaver {
     }
 
     /**
-     * Another history begins at the place.
+     * Starts a new branch at the place.
      *
-     * @param alarm for an operator; null for none
+     * @param alarm a warning for the operator, or null
      */
     private Progress begin(long applied, @Nullable String alarm, String why) throws IOException {
         FolderName folder = FolderName.first(clock.get());

@@ -14,30 +14,30 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides which files of a backup can be deleted. A restore to any moment of the last days needs the newest copy before
- * them, and all of the log from there. The newest proven copy always stays.
+ * Decides which files of a backup can be deleted. A restore to any moment of the retention period needs the newest copy
+ * before that period, and all of the log from there. The newest proven copy is always kept.
  *
- * <p>Clocks may be wrong, and must delete nothing then. So the age of a copy is the time that has passed from one copy to
- * the next since:
+ * <p>A wrong clock must not cause deletions. So the age of a copy is the sum of the plausible intervals between it, the
+ * later copies, and now:
  *
  * <pre>
  *   copy of index   100      200      300       400      now
  *   its clock       1 Dec    8 Dec    in 2030   9 Dec    15 Dec
- *   counts              7 days    none      none    6 days        so that of index 100 is 13 days old
+ *   counts              7 days    none      none    6 days        so the first copy is 13 days old
  * </pre>
  */
 final class Retention {
 
     /**
-     * Copies are made once a week at least. Where more lies between two, a clock has leapt, or nobody wrote anything. This is
-     * all that counts then, and only once its later end is as long ago.
+     * The most that the time between two copies adds to an age. Copies are made at least once a week, so a longer gap
+     * means that a clock jumped or that nobody wrote. Such a gap counts only once its later end is this old too.
      */
     private static final long MAX_BETWEEN_COPIES = Duration.ofDays(8).toMillis();
 
     /**
-     * The newest copy that is older than what is kept: of what was before it, nothing is needed.
+     * The newest copy that is older than the retention period. Nothing before it is needed.
      *
-     * @param millis when it was made; 0 where there is none
+     * @param millis when the copy was made; 0 if there is no such copy
      */
     private record Limit(long index, long millis) {
 
@@ -53,7 +53,7 @@ final class Retention {
                         ? 0
                         : Math.max(-MAX_BETWEEN_COPIES, Math.min(MAX_BETWEEN_COPIES, passed));
                 next = copy.clockMillis();
-                made = Math.min(made, next); // a clock that went back was ahead before
+                made = Math.min(made, next); // if the clock went back, assume that it was ahead before
                 if (age >= kept.toMillis()) {
                     return new Limit(copy.index(), made);
                 }
@@ -65,7 +65,7 @@ final class Retention {
     private Retention() {}
 
     /**
-     * The names of the files that can be deleted. Branches may share what was written before they parted.
+     * Returns the paths of the files that can be deleted. Branches may share the files from before they forked.
      *
      * @param own the branch that is being saved
      */
@@ -102,7 +102,7 @@ final class Retention {
         return List.copyOf(obsolete);
     }
 
-    /** The index of the oldest copy that is needed of another branch; what is before it isn't. */
+    /** Returns the index of the oldest copy that another branch still needs. Everything before it can go. */
     private static long first(Branch branch, long since) {
         return branch.latestMillis() < since
                 ? Long.MAX_VALUE

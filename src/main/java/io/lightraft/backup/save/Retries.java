@@ -3,7 +3,7 @@ package io.lightraft.backup.save;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Decides when something that failed is tried again: after pauses that grow. */
+/** Schedules the retries of something that failed, with exponential backoff. */
 final class Retries {
 
     private final Duration first;
@@ -16,13 +16,13 @@ final class Retries {
         this.longest = longest;
     }
 
-    /** Ends the pause, as it succeeded or is to be tried now. */
+    /** Ends the backoff, after a success or to force an attempt now. */
     void reset() {
         pause = Duration.ZERO;
         wait = Pause.NONE;
     }
 
-    /** @return when it is due again */
+    /** Records a failure, and returns the time of the next attempt. */
     Instant failed(Instant now) {
         pause = pause.isZero() ? first : pause.multipliedBy(2);
         pause = pause.compareTo(longest) > 0 ? longest : pause;

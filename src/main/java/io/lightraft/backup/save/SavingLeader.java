@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader's work for the backup: saves the log, orders copies, and deletes what is too old. For one thread, except
- * {@link #state}.
+ * The leader's work for the backup: saves the log, orders copies, and deletes expired files. Not thread-safe, except
+ * for {@link #state} and {@link #stop}.
  */
 final class SavingLeader {
 
@@ -41,14 +41,14 @@ final class SavingLeader {
     /** How long a file server may take to show one node what another has written. */
     private static final Duration UNTIL_SEEN = Duration.ofMinutes(10);
 
-    /** The longest that files are deleted at one go. */
+    /** The longest time spent deleting files in one go. */
     private static final Duration TIDYING = Duration.ofSeconds(2);
 
     /**
      * The state of the work, for {@link BackupStatus}.
      *
-     * @param failure why nothing could be saved at the last try
-     * @param warning what an operator should look at
+     * @param failure why the last attempt to save failed
+     * @param warning something that an operator should look into
      */
     record State(
             @Nullable Progress progress,
@@ -60,8 +60,8 @@ final class SavingLeader {
             @Nullable String doubt) {
 
         /**
-         * Since when no restore gives what is saved, as the branch has no copy of the state to begin with; null when it has
-         * one.
+         * Returns since when the saved log can't be restored because the branch has no copy to start from. Returns null
+         * if it has one.
          */
         @Nullable
         Instant withoutCopySince() {
@@ -92,7 +92,7 @@ final class SavingLeader {
         }
     }
 
-    /** What the schedule needs to know of this node's own work. */
+    /** Statistics on the entries that this node has applied, for scheduling saves and copies. */
     interface Work {
 
         /** The size of all commands that were applied since the start. */
@@ -114,10 +114,10 @@ final class SavingLeader {
     private Pause untilCleaning = Pause.NONE;
     private Pause untilComparison = Pause.NONE;
 
-    /** Files that nobody needs any more. There may be many, and the log doesn't wait for that. */
+    /** Files waiting to be deleted. There may be many, so they go in batches that don't hold up saving the log. */
     private final Deque<String> obsolete = new ArrayDeque<>();
 
-    /** The branch whose copies are known; null for none. */
+    /** The id of the branch whose copies have been read, or null. */
     private @Nullable String knownBranch;
 
     private long savedBytes;
@@ -153,7 +153,7 @@ final class SavingLeader {
                 now.doubt);
     }
 
-    /** To be called while this node doesn't lead. */
+    /** Resets the leader's state. Call this while this node is not the leader. */
     void stopLeading() {
         if (!state.equals(State.NONE) || saver.progress() != null) {
             saver.forget();
@@ -167,7 +167,7 @@ final class SavingLeader {
         }
     }
 
-    /** The node is stopping: failures are not logged from now on. Any thread. */
+    /** Notes that the node is stopping, so that failures are no longer logged. Thread-safe. */
     void stop() {
         stopping = true;
     }
@@ -176,7 +176,11 @@ final class SavingLeader {
         schedule.ask();
     }
 
-    /** @param report of the node that was asked for a copy */
+    /**
+     * Does whatever is due: saves the log, checks for clones of the cluster, orders copies, deletes old files.
+     *
+     * @param report the latest report of the node that was asked for a copy
+     */
     void saveAndCopy(Instant now, long appliedIndex, ReplicaStatus status, @Nullable CopyReport report) {
         Progress progress = saver.progress();
         boolean isNew = progress == null || progress.savedIndex() < appliedIndex;
@@ -196,7 +200,7 @@ final class SavingLeader {
         }
     }
 
-    /** Brings all that is applied to the place. */
+    /** Saves all applied entries to the place. */
     void save(Instant now) {
         long bytes = work.appliedBytes();
         try {
@@ -218,7 +222,10 @@ final class SavingLeader {
         }
     }
 
-    /** Finds out which copies the branch has, where it is another one: after an election, or a gap in the log. */
+    /**
+     * Reads the branch's copies if the branch has changed, as after an election or a gap in the log. Returns whether
+     * they are known now.
+     */
     private boolean isKnown(Branch branch, Instant now) {
         if (!branch.id().equals(knownBranch)) {
             try {
@@ -232,7 +239,7 @@ final class SavingLeader {
         return branch.id().equals(knownBranch);
     }
 
-    /** A copy that can't be read counts as none. */
+    /** Reads the branch's newest copy into the schedule. An unreadable copy counts as no copy. */
     private void readNewestCopy(Branch branch, Instant now) throws IOException {
         CopyName newest = branch.newestCopy()
                 .filter(copy -> copy.index() > EmptyState.INDEX)
@@ -319,7 +326,7 @@ final class SavingLeader {
         state = state.withCopy(copy, null, Math.max(state.provenMillis, report.provenMillis()), doubt);
     }
 
-    /** Looks for another cluster that saves with the same history. A restore could take its data for this one's. */
+    /** Checks for another cluster that saves here with the same history. A restore could mistake it for this one. */
     private void lookForOtherClusters(Instant now) {
         untilComparison = new Pause(now, BETWEEN_COMPARISONS);
         try {
@@ -336,7 +343,10 @@ final class SavingLeader {
         }
     }
 
-    /** Looks once a day whether all is there still, and nobody else writes to this branch; and deletes what is too old. */
+    /**
+     * The daily check: verifies that no files are missing and nobody else writes to this branch, and queues expired
+     * files for deletion.
+     */
     private void clean(Instant now, Progress progress) {
         untilCleaning = new Pause(now, BETWEEN_CLEANINGS);
         try {
@@ -364,7 +374,7 @@ final class SavingLeader {
         }
     }
 
-    /** What somebody else has deleted, in words; null when all is there from the newest copy on. */
+    /** Returns a warning if somebody has deleted the newest copy or part of the log after it, otherwise null. */
     private @Nullable String missing(Branch own, Progress progress) {
         Newest copy = schedule.newest();
         boolean isThere = copy == null

@@ -5,17 +5,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** Keeps copies for the backup from filling a node's disk, as its log needs the last of it. */
+/** Keeps backup copies from filling a node's disk: the last free space is reserved for the log. */
 record SpareDiskSpace(Path directory) {
 
     private static final long BYTES = 256L << 20;
 
-    /** @throws IOException when a file of that length has no room */
+    /**
+     * Checks that a file of this size fits on the disk besides the reserve.
+     *
+     * @throws IOException if it doesn't
+     */
     void checkFor(long bytes) throws IOException {
         DatabaseCopies.checkDiskSpace(bytes + BYTES, directory);
     }
 
-    /** To be called now and then while a file is written there. */
+    /** Throws if the reserve is no longer free. Call this regularly while writing a file to the directory. */
     void check() {
         try {
             checkFor(0);

@@ -1,11 +1,11 @@
 /**
- * A node's part in the backup. The leader brings the log to the place ({@link io.lightraft.backup.save.LogSaver}), and has
- * a follower make a copy of the state when one is due ({@link io.lightraft.backup.save.CopySchedule}, {@link
- * io.lightraft.backup.save.CopyMaker}); it reports to the others once a second how far it is, so that they keep the log
- * until then. Writes wait for none of this.
+ * A node's part in the backup. The leader saves the log to the place ({@link io.lightraft.backup.save.LogSaver}), and
+ * asks a follower for a copy of the database when one is due ({@link io.lightraft.backup.save.CopySchedule}, {@link
+ * io.lightraft.backup.save.CopyMaker}). Once a second it reports its progress to the other nodes, so that they keep the
+ * entries that aren't saved yet. Writes never wait for any of this.
  *
- * <p>Nobody is elected to save, and no store is asked for a lock: only what is applied goes there, so two nodes that both
- * take themselves for the leader write the same.
+ * <p>The backup needs no election of its own and no lock in the store. Only applied entries are saved, so two nodes
+ * that both believe they are the leader write the same data.
  */
 @NullMarked
 package io.lightraft.backup.save;

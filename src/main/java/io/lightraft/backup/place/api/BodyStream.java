@@ -5,8 +5,8 @@ import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stream that a {@link Place.Body} writes to. Closing it doesn't mean that the body is complete, as streams around it
- * also close it after a failure. It remembers a failure that the body has swallowed.
+ * The stream that a {@link Place.Body} writes to. Closing it doesn't mean that the body is complete, because wrapping
+ * streams also close it after a failure. It remembers a failure even if the body swallows it.
  */
 public final class BodyStream extends OutputStream {
 
@@ -19,7 +19,11 @@ public final class BodyStream extends OutputStream {
         this.out = out;
     }
 
-    /** @return the bytes that the body wrote to {@code out}, which is flushed and stays open */
+    /**
+     * Writes the body to {@code out}, which is flushed and left open.
+     *
+     * @return the number of bytes written
+     */
     public static long write(Place.Body body, OutputStream out) throws IOException {
         BodyStream stream = new BodyStream(out);
         body.writeTo(stream);

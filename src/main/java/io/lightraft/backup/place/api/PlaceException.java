@@ -3,7 +3,7 @@ package io.lightraft.backup.place.api;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A place can't be used, or did not do what it was asked. The message says what the user can do. */
+/** A place can't be used, or an operation on it failed. The message says what the user can do. */
 public final class PlaceException extends IOException {
 
     private final boolean temporary;
@@ -23,17 +23,17 @@ public final class PlaceException extends IOException {
         return new PlaceException(message, true, cause);
     }
 
-    /** The failure of calls after the place was closed, and of those that were under way. */
+    /** The failure of calls that were in progress when the place was closed, or were made later. */
     public static PlaceException closed(String place) {
         return new PlaceException(place + " is closed", false, null);
     }
 
-    /** Whether the same call may work later, though nobody changes anything. */
+    /** Whether the same call may succeed later without anybody changing anything. */
     public boolean isTemporary() {
         return temporary;
     }
 
-    /** Throws a temporary failure again. To be called by who goes on without a file that can't be read. */
+    /** Rethrows the failure if it is temporary. Call this before skipping a file that can't be read. */
     public static void throwIfTemporary(IOException failure) throws PlaceException {
         if (failure instanceof PlaceException place && place.temporary) {
             throw place;

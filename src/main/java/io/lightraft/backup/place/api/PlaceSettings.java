@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param to a folder, which has to exist, or {@code s3://BUCKET/PREFIX}
  * @param endpoint the address of an S3-compatible store that is not Amazon's
- * @param region of the bucket, where the store has regions
- * @param keyFile encrypts what is stored
+ * @param region the bucket's region, if the store has regions
+ * @param keyFile the file with the encryption key, or null for no encryption
  */
 public record PlaceSettings(
         String to,

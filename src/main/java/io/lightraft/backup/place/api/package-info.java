@@ -1,4 +1,4 @@
-/** The interface of places for backups, and what all of them share. */
+/** The interface of a place that stores backups, and the helpers that its implementations share. */
 @NullMarked
 package io.lightraft.backup.place.api;
 

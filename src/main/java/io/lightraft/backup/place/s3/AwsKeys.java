@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The access keys for an S3 store, read from where AWS's own tools have them: environment variables, or a file that another
- * program may renew. No other machine is asked for them. Thread-safe.
+ * The access keys for an S3 store. As with AWS's own tools, they come from environment variables or from the
+ * credentials file, which another program may renew. They are never fetched over the network. Thread-safe.
  */
 final class AwsKeys {
 
@@ -20,10 +20,12 @@ final class AwsKeys {
     private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
     private static final String TOKEN = "AWS_SESSION_TOKEN";
 
-    /** @param source where it was found */
+    /**
+     * @param source the environment variable or file that the key came from
+     */
     record Key(String id, String secret, @Nullable String sessionToken, String source) {
 
-        /** The id is no secret: it stands in the store's logs. */
+        /** Shows the id, which is no secret: it appears in the store's logs. */
         @Override
         public String toString() {
             return id + " of " + source;
@@ -43,7 +45,7 @@ final class AwsKeys {
         this.profile = chosen.isEmpty() ? "default" : chosen;
     }
 
-    /** Reads the file each time. Beside the request that is to be signed, that takes no time. */
+    /** Returns the current key. Rereads the file each time, which is cheap compared to the request to be signed. */
     Key current() throws PlaceException {
         String id = environment.getOrDefault(ID, "").strip();
         String secret = environment.getOrDefault(SECRET, "").strip();

@@ -8,7 +8,8 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * Deletes multipart uploads that a killed writer has left. Their parts cost money, though no list of objects shows them.
+ * Deletes multipart uploads that a killed writer has left behind. Their parts cost money, although no object listing
+ * shows them.
  */
 final class IncompleteUploads {
 
@@ -16,7 +17,7 @@ final class IncompleteUploads {
 
     private IncompleteUploads() {}
 
-    /** Aborts those that are a week old. Does nothing if the key may not list them. */
+    /** Aborts the uploads that are more than a week old. Does nothing if the key may not list them. */
     static void abort(S3Client client) throws ClosedByInterruptException {
         S3Request list = S3Request.of(
                 "written",
@@ -38,7 +39,7 @@ final class IncompleteUploads {
         } catch (ClosedByInterruptException e) {
             throw e;
         } catch (IOException e) {
-            // At the next upload, then.
+            // The next multipart upload tries again.
         }
     }
 

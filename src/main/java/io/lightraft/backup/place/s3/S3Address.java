@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A bucket, or a prefix in it, and the URLs of its objects.
  *
- * @param url of the bucket
- * @param prefix of the names in the bucket, empty or with a slash at its end
+ * @param url the bucket's URL
+ * @param prefix the prefix of the object keys; empty, or ending in a slash
  */
 record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, String region) {
 
@@ -23,13 +23,17 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
 
     private static final String DEFAULT_REGION = "us-east-1";
 
-    /** Stores that want the name of the bucket in the host's. All others also know it by the path. */
+    /** The stores that want the bucket in the host name. All others also accept it in the path. */
     private static final Pattern BUCKET_IN_HOST =
             Pattern.compile("s3\\..*\\.amazonaws\\.com(\\.cn)?|.*\\.(aliyuncs|myqcloud)\\.com");
 
     private static final String UNRESERVED = "-._~";
 
-    /** @param environment variables of the process, which say what the settings leave open */
+    /**
+     * Parses the settings.
+     *
+     * @param environment the environment variables, which supply what the settings leave out
+     */
     static S3Address of(PlaceSettings settings, Map<String, String> environment) throws PlaceException {
         String to = settings.to().strip();
         String[] parts = to.substring(SCHEME.length()).split("/", 2);
@@ -46,7 +50,7 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
         String endpoint = first(settings.endpoint(), environment, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
         String inRegion = region == null ? DEFAULT_REGION : region;
         HttpUrl store = endpoint == null ? amazon(inRegion) : url(endpoint);
-        boolean inHost = !bucket.contains(".") // which certificates don't match
+        boolean inHost = !bucket.contains(".") // with a dot, the certificate wouldn't match
                 && BUCKET_IN_HOST.matcher(store.host()).matches();
         HttpUrl url = inHost
                 ? store.newBuilder().host(bucket + "." + store.host()).build()
@@ -78,7 +82,7 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
                 || url.query() != null
                 || url.fragment() != null
                 || !url.username().isEmpty()) {
-            throw PlaceException.lasting( // without repeating it, as there may be a secret in it
+            throw PlaceException.lasting( // don't quote the endpoint: it may contain a secret
                     "the endpoint of the store is not written as https://HOST or https://HOST:PORT. (Keys belong into"
                             + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or into ~/.aws/credentials.)",
                     null);
@@ -86,7 +90,11 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
         return url;
     }
 
-    /** @param key of an object, or empty for the bucket itself */
+    /**
+     * Returns the URL for a request.
+     *
+     * @param key an object's key, or empty for the bucket itself
+     */
     HttpUrl url(String key, Map<String, String> query) {
         StringBuilder result = new StringBuilder(url.toString());
         if (!key.isEmpty()) {
@@ -107,7 +115,7 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
     }
 
     /**
-     * Encodes a text for a URL as signatures need it. OkHttp would leave more characters as they are, such as a plus, which
+     * Percent-encodes a text as signatures require. OkHttp would leave more characters unencoded, such as a plus, which
      * stores read as a space.
      */
     private static String encode(String text) {

@@ -34,8 +34,8 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 
 /**
- * Sends requests to an S3 store, and repeats them where that may help. Callers can be interrupted while they wait: another
- * thread reads the answer.
+ * Sends requests to an S3 store, and retries them where that may help. Another thread reads the response, so that
+ * callers can be interrupted while they wait.
  */
 final class S3Client implements AutoCloseable {
 
@@ -48,7 +48,7 @@ final class S3Client implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration CONNECT = Duration.ofSeconds(10);
 
-    /** How long the store may be silent: it puts the parts of a large object together before it answers. */
+    /** The read and write timeout. It is long because a store assembles a large object before it answers. */
     private static final Duration SILENCE = Duration.ofMinutes(2);
 
     private static final Duration TIDY = Duration.ofSeconds(5);
@@ -58,7 +58,7 @@ final class S3Client implements AutoCloseable {
     private final Duration firstPause;
     private final OkHttpClient http = new OkHttpClient.Builder()
             .protocols(List.of(Protocol.HTTP_1_1))
-            .followRedirects(false) // a signature holds for one host
+            .followRedirects(false) // a signature is valid for one host only
             .connectTimeout(CONNECT)
             .readTimeout(SILENCE)
             .writeTimeout(SILENCE)
@@ -71,7 +71,9 @@ final class S3Client implements AutoCloseable {
         return thread;
     });
 
-    /** @param firstPause before the second try; doubles with each */
+    /**
+     * @param firstPause the pause before the first retry; it doubles with each retry
+     */
     S3Client(S3Address address, AwsKeys keys, Duration firstPause) {
         this.address = address;
         this.keys = keys;
@@ -113,7 +115,7 @@ final class S3Client implements AutoCloseable {
         byte[] body = request.body();
         int length = request.length();
         Map<String, String> headers = new HashMap<>(request.headers());
-        if (request.hasBody()) { // buckets with locks ask for it
+        if (request.hasBody()) { // buckets with Object Lock require Content-MD5
             headers.put("content-md5", Base64.getEncoder().encodeToString(Signature.digest("MD5", body, length)));
         }
         return new Request.Builder()
@@ -144,7 +146,7 @@ final class S3Client implements AutoCloseable {
         }
     }
 
-    /** Tidies up after a failure, also of a place that is closed by now. Its own failure is of no interest. */
+    /** Sends a cleanup request after a failure, even if the place is already closed. Ignores its own failure. */
     void sendAside(S3Request request) {
         Future<?> sent = threads.submit(() -> read(http.newCall(signed(request, keys.current())), S3Client::close));
         try {
@@ -156,21 +158,21 @@ final class S3Client implements AutoCloseable {
         }
     }
 
-    /** Closes an answer that has nothing to read. */
+    /** A {@link Reader} for responses without useful content: it just closes them. */
     static boolean close(Response response, Runnable cancel) {
         response.close();
         return true;
     }
 
     /**
-     * Has another thread do it.
+     * Runs the work on another thread and waits for the result.
      *
-     * @param cancel ends it when this thread is interrupted or the place is closed
+     * @param cancel aborts the work when this thread is interrupted or the place is closed
      */
     <T> T await(Callable<T> work, Runnable cancel) throws IOException {
         underWay.add(cancel);
         try {
-            checkOpen(); // after that, as close() goes the other way round
+            checkOpen(); // after add(), because close() does these two steps in the opposite order
             return threads.submit(work).get();
         } catch (InterruptedException e) {
             cancel.run();
@@ -192,11 +194,15 @@ final class S3Client implements AutoCloseable {
         }
     }
 
-    /** @param failures without a success between them */
+    /**
+     * Waits before a retry, with exponential backoff.
+     *
+     * @param failures the number of consecutive failures
+     */
     void pause(int failures) throws IOException {
         long millis = firstPause.toMillis() << (failures - 1);
         try {
-            long random = ThreadLocalRandom.current().nextLong(millis / 2, millis + 1); // so that not all come at once
+            long random = ThreadLocalRandom.current().nextLong(millis / 2, millis + 1); // jitter, to spread out retries
             if (closed.await(random, TimeUnit.MILLISECONDS)) {
                 checkOpen();
             }
@@ -206,7 +212,11 @@ final class S3Client implements AutoCloseable {
         }
     }
 
-    /** @param start of the first try, by {@link System#nanoTime()}: a store that is silent is not asked eight times */
+    /**
+     * Whether to give up. There is also a time limit, so that a silent store isn't tried eight times.
+     *
+     * @param start the {@link System#nanoTime()} of the first try
+     */
     boolean isLastTry(int failures, long start) {
         return failures == TRIES || System.nanoTime() - start > TIMEOUT.toNanos();
     }
@@ -217,7 +227,7 @@ final class S3Client implements AutoCloseable {
                 || failure.getCause() != null && isOfCertificates(failure.getCause());
     }
 
-    /** The answer is no store's, but that of a web server, or of the store's page for its owner. */
+    /** Returns the error for a response that isn't from an S3 API, but from a web server or the store's console. */
     PlaceException notAStore() {
         return PlaceException.lasting(
                 address.url().host() + ":" + address.url().port()

@@ -9,10 +9,7 @@ import java.util.Objects;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads an object of a store. When the connection breaks it connects again and goes on where it was, up to the object's
- * last byte.
- */
+/** Reads an object from a store. If the connection breaks, it reconnects and resumes where it stopped. */
 final class S3Download extends InputStream {
 
     private static final int BUFFER = 1 << 20;
@@ -54,7 +51,7 @@ final class S3Download extends InputStream {
                     throw new IOException("the answer doesn't say where it ends");
                 }
             } else if (response.code() != PARTIAL) {
-                in.skipNBytes(received); // a store that always gives the whole
+                in.skipNBytes(received); // this store ignores the range and sends the whole object
             }
             return new Connection(response, in, cancel);
         });
@@ -80,7 +77,7 @@ final class S3Download extends InputStream {
         return bytes;
     }
 
-    /** @return false at the end of the object */
+    /** Refills the buffer if it is empty. Returns false at the end of the object. */
     private boolean fill() throws IOException {
         if (position < limit) {
             return true;
@@ -99,7 +96,7 @@ final class S3Download extends InputStream {
             if (limit > 0) {
                 return true;
             }
-            if (failure == null) { // the end of an answer that didn't tell its length
+            if (failure == null) { // the end of a response that didn't state its length
                 total = received;
             } else if (client.isLastTry(++failures, start)) {
                 throw client.unreachable(request, failure);
@@ -111,7 +108,7 @@ final class S3Download extends InputStream {
         return false;
     }
 
-    /** @return what ended it before the buffer was full. What came before that counts. */
+    /** Reads into the buffer. Returns the failure that stopped it, or null. Bytes read before a failure are kept. */
     private @Nullable IOException receive(InputStream in) {
         try {
             while (limit < buffer.length) {

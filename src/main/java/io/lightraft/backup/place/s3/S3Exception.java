@@ -9,7 +9,7 @@ import java.util.Set;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
-/** An S3 store's answer to a request that failed, with its error code. */
+/** An error response from an S3 store, with its error code. */
 final class S3Exception extends IOException {
 
     private static final int MAX_BODY = 1 << 16;
@@ -21,7 +21,7 @@ final class S3Exception extends IOException {
     private static final Set<String> OF_KEYS_THAT_RAN_OUT = Set.of(
             "ExpiredToken",
             "ExpiredTokenException",
-            "InvalidAccessKeyId", // taken back, and its successor is there
+            "InvalidAccessKeyId", // revoked; its replacement may already be there
             "InvalidToken",
             "RequestExpired",
             "TokenRefreshRequired");
@@ -31,7 +31,9 @@ final class S3Exception extends IOException {
     private final String region;
     private final @Nullable Duration clockIsAhead;
 
-    /** @param body what has been read of it */
+    /**
+     * @param body the part of the response body that was read
+     */
     S3Exception(Response response, Xml body) {
         super("the store answered " + (response.code() + " " + body.value("Code")).strip() + ": "
                 + words(response, body));
@@ -57,7 +59,7 @@ final class S3Exception extends IOException {
         return status == 404 && code.equals("NoSuchKey");
     }
 
-    /** Whether the same request may be taken at the next try. */
+    /** Whether the same request may succeed at the next try. */
     boolean isTemporary() {
         return TEMPORARY.contains(status) || TEMPORARY_CODES.contains(code);
     }

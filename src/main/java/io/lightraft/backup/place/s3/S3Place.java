@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /** Backups in a bucket of an S3 store, or below a prefix in it. Each file is an object. */
 public final class S3Place implements Place {
 
-    /** The pause before the first retry. With it a call fails after 13 seconds of retries. */
+    /** The pause before the first retry. All pauses of a call then add up to at most 13 seconds. */
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
 
     private final S3Address address;
@@ -34,16 +34,24 @@ public final class S3Place implements Place {
         return to.regionMatches(true, 0, S3Address.SCHEME, 0, S3Address.SCHEME.length());
     }
 
-    /** @throws PlaceException when the settings name no bucket, or no store */
+    /**
+     * Validates the settings without contacting the store.
+     *
+     * @throws PlaceException if the bucket, region or endpoint is malformed
+     */
     public static void check(PlaceSettings settings, Map<String, String> environment) throws PlaceException {
         S3Address.of(settings, environment);
     }
 
-    /** @param environment the variables from which the tools of AWS take keys, endpoint and region */
+    /**
+     * Opens the place without contacting the store.
+     *
+     * @param environment the variables from which AWS tools take keys, endpoint and region
+     */
     public static Place open(PlaceSettings settings, Map<String, String> environment) throws IOException {
         S3Address address = S3Address.of(settings, environment);
         AwsKeys keys = new AwsKeys(environment);
-        keys.current(); // to say now where there are none
+        keys.current(); // fail now if there are no keys
         return new S3Place(address, new S3Client(address, keys, FIRST_PAUSE));
     }
 
@@ -70,9 +78,9 @@ public final class S3Place implements Place {
         }
     }
 
-    /** Leaves out what is not ours, such as the empty objects that stand for folders. */
+    /** Passes a page's files to the reader. Skips other objects, such as the empty ones that stand for folders. */
     private void addPieces(Xml page, Consumer<FileInfo> reader) {
-        boolean encoded = page.value("EncodingType").equals("url"); // not every store does what it is asked for
+        boolean encoded = page.value("EncodingType").equals("url"); // some stores ignore encoding-type
         for (Map<String, String> object : page.items()) {
             String written = object.getOrDefault("Key", "");
             String key = encoded ? URLDecoder.decode(written, StandardCharsets.UTF_8) : written;
@@ -105,7 +113,7 @@ public final class S3Place implements Place {
         try {
             client.send(S3Request.of("written", "DELETE", key(name), Map.of()), S3Client::close);
         } catch (NoSuchFileException e) {
-            // Most stores don't say it.
+            // Most stores don't even report a missing object.
         }
     }
 

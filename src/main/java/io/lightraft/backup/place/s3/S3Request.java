@@ -5,9 +5,9 @@ import java.util.Map;
 /**
  * A request to an S3 store.
  *
- * @param use what can't be done with the place when it fails: it can't be "written"
- * @param key of an object, or empty for the bucket
- * @param length of the body, which may fill only a part of its array
+ * @param use completes the error message "the place can't be ...", for example "written"
+ * @param key an object's key, or empty for the bucket
+ * @param length the length of the body, which may fill only part of its array
  */
 record S3Request(
         String use,
@@ -32,7 +32,7 @@ record S3Request(
         return new S3Request(use, method, key, query, headers, newBody, newLength);
     }
 
-    /** Whether the request has a body, if only an empty one. */
+    /** Whether the request has a body, even an empty one. */
     boolean hasBody() {
         return method.equals("PUT") || method.equals("POST");
     }

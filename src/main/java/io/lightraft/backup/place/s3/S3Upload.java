@@ -18,7 +18,7 @@ final class S3Upload extends OutputStream {
 
     static final int MIN_PART = 16 << 20;
 
-    /** Stores take 10,000 parts: they grow with what is there already, and so are enough for 5 TB. */
+    /** Stores accept at most 10,000 parts. So after this many, parts grow with the upload, which allows for 5 TB. */
     private static final int PARTS_UNTIL_GROWTH = 1500;
 
     private static final int FIRST_BUFFER = 1 << 16;
@@ -53,7 +53,7 @@ final class S3Upload extends OutputStream {
         int size = partSize(sent);
         int written = 0;
         while (written < length) {
-            if (filled == size) { // and there is more, so this is not the whole object
+            if (filled == size) { // more bytes follow, so the object needs several parts
                 sendPart();
                 size = partSize(sent);
             }
@@ -112,7 +112,7 @@ final class S3Upload extends OutputStream {
         byte[] body = list.append("</CompleteMultipartUpload>").toString().getBytes(StandardCharsets.UTF_8);
         client.send(request("POST", Map.of("uploadId", id)).withBody(body, body.length), (response, cancel) -> {
             Xml answer = Xml.parse(response.body().bytes(), "");
-            if (!answer.root().equals("CompleteMultipartUploadResult")) { // a failure can come behind a good status
+            if (!answer.root().equals("CompleteMultipartUploadResult")) { // an error can follow status 200
                 throw new S3Exception(response, answer);
             }
             return answer;

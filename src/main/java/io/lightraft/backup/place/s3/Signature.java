@@ -26,7 +26,9 @@ final class Signature {
     private Signature() {}
 
     /**
-     * @param headers others that belong to the request, which are signed, too
+     * Signs a request.
+     *
+     * @param headers the request's other headers, which are signed too
      * @return all headers to send
      */
     static SortedMap<String, String> sign(

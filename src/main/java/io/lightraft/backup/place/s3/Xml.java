@@ -11,14 +11,18 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * An XML answer of an S3 store, as texts by the names of their elements.
+ * An XML response from an S3 store, flattened into maps from element name to text.
  *
- * @param root the name of the outermost element; empty when it is no XML
- * @param items what stands in each of the elements that repeat
+ * @param root the name of the root element; empty if the response is not XML
+ * @param items the children of each repeated element
  */
 record Xml(String root, Map<String, String> values, List<Map<String, String>> items) {
 
-    /** @param item the name of the elements that repeat; none is called so when empty */
+    /**
+     * Parses a response.
+     *
+     * @param item the name of the repeated element; empty if there is none
+     */
     static Xml parse(byte[] content, String item) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
