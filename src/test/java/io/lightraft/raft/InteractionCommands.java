@@ -143,7 +143,7 @@ final class InteractionCommands {
                     snapshot.metadata().confState(),
                     0,
                     UNLIMITED,
-                    Set.of(Feature.PROPOSAL_FORWARDING, Feature.APPLY_BEFORE_STORED));
+                    Set.of(Feature.PROPOSAL_FORWARDING, Feature.APPLY_BEFORE_STORED, Feature.CAMPAIGN_BEFORE_STORED));
             for (Argument argument : command.arguments()) {
                 for (String value : argument.values()) {
                     config = configure(config, argument.key(), value);

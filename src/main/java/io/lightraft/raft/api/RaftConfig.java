@@ -56,6 +56,8 @@ public record RaftConfig(
 
         /** Committed entries are handed out to be applied before this node has them on disk. */
         APPLY_BEFORE_STORED,
+        /** A candidate asks for votes before its term is on disk. Unsafe: after a crash it may lead that term again. */
+        CAMPAIGN_BEFORE_STORED,
         /** A leader steps down when its own removal or demotion is applied. Production transfers the leadership. */
         STEP_DOWN_ON_REMOVAL,
         /** A follower sends proposals on to the leader. In production the node does that, with retries. */
@@ -124,7 +126,7 @@ public record RaftConfig(
                 confState,
                 seed,
                 Limits.PRODUCTION,
-                EnumSet.range(Feature.CHECK_QUORUM, Feature.QUIET_COMMITS));
+                EnumSet.of(Feature.CHECK_QUORUM, Feature.PRE_VOTE, Feature.LIVE_AFTER_CHANGES, Feature.QUIET_COMMITS));
     }
 
     public boolean has(Feature feature) {

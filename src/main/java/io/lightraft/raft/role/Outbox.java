@@ -1,6 +1,8 @@
 package io.lightraft.raft.role;
 
 import io.lightraft.raft.api.Message;
+import io.lightraft.raft.api.RaftConfig;
+import io.lightraft.raft.api.RaftConfig.Feature;
 import io.lightraft.raft.api.ReadState;
 import io.lightraft.raft.api.Ready;
 import io.lightraft.raft.log.Invariant;
@@ -17,12 +19,14 @@ import java.util.List;
 public final class Outbox {
 
     private final long selfId;
+    private final boolean voteRequestsWait;
     private final List<Message> messages = new ArrayList<>();
     private final List<Message> afterPersisting = new ArrayList<>();
     private final List<ReadState> readStates = new ArrayList<>();
 
-    Outbox(long selfId) {
-        this.selfId = selfId;
+    Outbox(RaftConfig config) {
+        selfId = config.id();
+        voteRequestsWait = !config.has(Feature.CAMPAIGN_BEFORE_STORED);
     }
 
     public void send(Message message) {
@@ -38,9 +42,9 @@ public final class Outbox {
      * Whether a message must wait for the disk. Rejections do too: they may depend on a vote or entry that is not
      * stored yet.
      */
-    private static boolean isPromise(Message message) {
+    private boolean isPromise(Message message) {
         return message instanceof Message.AppendEntriesResponse
-                || message instanceof Message.RequestVote
+                || message instanceof Message.RequestVote && voteRequestsWait
                 || message instanceof Message.RequestVoteResponse
                 || message instanceof Message.RequestPreVoteResponse;
     }

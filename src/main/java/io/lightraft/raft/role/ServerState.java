@@ -48,7 +48,7 @@ public final class ServerState {
         tracker = new ProgressTracker(
                 config.limits().maxInflightMessages(), config.limits().maxInflightBytes());
         timer = new ElectionTimer(config.electionTimeoutTicks(), config.seed() + config.id());
-        outbox = new Outbox(config.id());
+        outbox = new Outbox(config);
         elections = new Elections(this);
         membership = new Membership(this);
         HardState hard = storage.initialHardState();
