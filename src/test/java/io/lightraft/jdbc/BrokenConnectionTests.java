@@ -57,7 +57,8 @@ class BrokenConnectionTests {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        node = new OneNode(directory);
+        // A transaction whose client has lost it holds the write lock until it counts as idle.
+        node = new OneNode(directory, "", "[limits]\ntransactionIdleContendedMs = 200");
     }
 
     @AfterAll
