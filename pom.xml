@@ -154,6 +154,12 @@
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the listener that reports skipped tests. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The pool of most Java applications, by which the JDBC driver is measured; and what else the starter brings them. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

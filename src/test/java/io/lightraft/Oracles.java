@@ -3,34 +3,47 @@ package io.lightraft;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** Test data that other projects publish, and that are no part of this one. */
 public final class Oracles {
 
+    private static final String MISSING =
+            "its test data are missing. One command gets them: see \"Judges from outside\" in docs/testing.md";
+
     private Oracles() {}
 
     /**
-     * A folder of a project's test data. Without it the test is skipped, and says so.
+     * Returns a folder of a project's test data, or skips the test if it is missing.
      *
      * @param project names the folder in {@code oracles}; the property {@code lightraft.PROJECT} names another place
-     * @param folders where the data may lie in there; the first one that is there counts
+     * @param names where the data may lie in there; the first one that exists counts
      */
-    public static Path folder(String project, String... folders) {
+    public static Path folder(String project, String... names) {
+        return find(project, names).orElseGet(() -> Assumptions.abort(project + ": " + MISSING));
+    }
+
+    /** Like {@link #folder}, for a file that is one input of many: if it is missing, that is reported, and the test goes on. */
+    public static Optional<Path> file(String project, String... names) {
+        Optional<Path> file = find(project, names);
+        if (file.isEmpty()) {
+            new SkippedTests().report(project, MISSING);
+        }
+        return file;
+    }
+
+    private static Optional<Path> find(String project, String... names) {
         String place = System.getProperty("lightraft." + project);
         List<Path> places = place != null
                 ? List.of(Path.of(place))
-                : List.of(Path.of("oracles", project), Path.of("..", "shared", project));
-        for (Path each : places) {
-            for (String folder : folders) {
-                if (Files.isDirectory(each.resolve(folder))) {
-                    return each.resolve(folder);
-                }
-            }
-        }
-        String missing = "there are no test data in " + places.get(0)
-                + ". One command gets them: see \"Judges from outside\" in docs/testing.md";
-        SkippedTests.tell(project, missing); // of a factory of tests JUnit tells nobody
-        return Assumptions.abort(missing);
+                : Stream.of("oracles", "../shared", "../shared/data")
+                        .map(parent -> Path.of(parent, project))
+                        .toList();
+        return places.stream()
+                .flatMap(each -> Stream.of(names).map(each::resolve))
+                .filter(Files::exists)
+                .findFirst();
     }
 }

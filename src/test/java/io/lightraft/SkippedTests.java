@@ -1,27 +1,46 @@
 package io.lightraft;
 
-import java.util.Optional;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.TestWatcher;
+import java.util.function.Consumer;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 
-/** Says in the build's output which tests did not run, and why. JUnit finds it by itself, for all tests. */
-public final class SkippedTests implements TestWatcher {
+/**
+ * Prints which tests did not run, and why. JUnit finds this listener by itself. Unlike an extension, it also hears of
+ * classes that are disabled or give up in {@code @BeforeAll}, and of test factories.
+ */
+public final class SkippedTests implements TestExecutionListener {
 
-    @Override
-    public void testDisabled(ExtensionContext test, Optional<String> reason) {
-        tell(test, reason.orElse("no reason is given"));
+    private final Consumer<String> output;
+
+    public SkippedTests() {
+        this(line -> System.out.println(line)); // looked up each time, as Surefire replaces it
+    }
+
+    SkippedTests(Consumer<String> output) {
+        this.output = output;
     }
 
     @Override
-    public void testAborted(ExtensionContext test, Throwable cause) {
-        tell(test, String.valueOf(cause.getMessage()));
+    public void executionSkipped(TestIdentifier test, String reason) {
+        report(name(test), reason);
     }
 
-    private static void tell(ExtensionContext test, String reason) {
-        tell(test.getRequiredTestClass().getSimpleName() + ", " + test.getDisplayName(), reason);
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
+            report(name(test), result.getThrowable().map(Throwable::getMessage).orElse("no reason is given"));
+        }
     }
 
-    static void tell(String what, String reason) {
-        System.out.println("NOT TESTED: " + what + ": " + reason);
+    void report(String what, String reason) {
+        output.accept("NOT TESTED: " + what + ": " + reason);
+    }
+
+    private static String name(TestIdentifier test) {
+        return test.getSource().orElse(null) instanceof MethodSource method
+                ? method.getJavaClass().getSimpleName() + ", " + test.getDisplayName()
+                : test.getDisplayName();
     }
 }

@@ -2,6 +2,7 @@ package io.lightraft.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lightraft.Oracles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -41,10 +42,19 @@ record Case(String name, byte[] bytes, String sent, String means) {
         }
     }
 
-    /** Dumps of databases that people use, where {@code -Dlightraft.data=DIR} or {@code ../shared/data} has some. */
+    /** Sample databases that people use, as their authors' scripts or as dumps. */
     static Stream<Case> realDatabases() {
-        Path data = Path.of(System.getProperty("lightraft.data", "../shared/data"));
-        return Files.isDirectory(data) ? in(data, data).filter(Case::isScript) : Stream.of();
+        return Stream.concat(
+                realDatabase("chinook", "ChinookDatabase/DataSources/Chinook_Sqlite.sql"),
+                realDatabase("northwind", "src/create.sql"));
+    }
+
+    private static Stream<Case> realDatabase(String project, String script) {
+        String dump = project + "-dump.sql";
+        return Oracles.file(project, dump, script).stream()
+                .map(file -> read(dump, file).sent())
+                // Within a value nc drops the CR, as sqlite3 does, and HTTP keeps it.
+                .map(text -> of(project + "-dump", text.replace("\r\n", "\n")));
     }
 
     static Case of(String name, String text) {
@@ -56,18 +66,17 @@ record Case(String name, byte[] bytes, String sent, String means) {
             List<Path> files = all.filter(Files::isRegularFile).sorted().toList();
             return files.stream()
                     .filter(file -> !file.toString().endsWith(MEANS))
-                    .map(file -> read(root, file));
+                    .map(file -> read(root.relativize(file).toString(), file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Case read(Path root, Path file) {
+    private static Case read(String name, Path file) {
         try {
             byte[] bytes = Files.readAllBytes(file);
             Path means = file.resolveSibling(file.getFileName().toString().replaceFirst("\\..*", MEANS));
             String text = new String(bytes, UTF_8);
-            String name = root.relativize(file).toString();
             return new Case(name, bytes, text, Files.exists(means) ? Files.readString(means) : text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
