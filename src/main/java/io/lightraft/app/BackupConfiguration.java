@@ -53,14 +53,14 @@ class BackupConfiguration {
                         config.place(),
                         Duration.ofSeconds(config.intervalSeconds()),
                         Duration.ofDays(config.keepDays()),
-                        cluster.seed()),
+                        cluster.initialLimits()),
                 place(config),
                 cluster.name(),
                 node.index(),
                 replica,
                 stateMachine,
                 durableLog,
-                (peer, json, timeout) -> transport.call(RaftIds.of(peer), ContinuousBackup.QUESTION, json, timeout),
+                (peer, json, timeout) -> transport.call(RaftIds.of(peer), ContinuousBackup.REPORT_PATH, json, timeout),
                 cluster.driver().snapshots(node.index()));
     }
 

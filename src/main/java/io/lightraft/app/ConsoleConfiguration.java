@@ -51,7 +51,9 @@ class ConsoleConfiguration {
                     Stream.of(quarantine.alarm(), transport.otherClusters())
                             .filter(Objects::nonNull)
                             .forEach(alarms::add);
-                    if (saved != null && backup != null && backup.knowsBest()) { // or every node would repeat the alarm
+                    if (saved != null
+                            && backup != null
+                            && backup.shouldRaiseAlarms()) { // or every node would repeat the alarm
                         saved.problems().forEach(alarm -> alarms.add("backup: " + alarm));
                     }
                     return new Findings(

@@ -44,7 +44,7 @@ public final class Launcher {
      * How long a stop waits for the nodes. Docker and others kill a process ten seconds after asking it to stop. A node
      * that is still busy then loses no more than in a crash: nothing that was acknowledged.
      */
-    private static final long STOP_SECONDS = 7;
+    private static final long STOP_TIMEOUT_SECONDS = 7;
 
     private final PrintStream errors;
 
@@ -162,7 +162,7 @@ public final class Launcher {
     }
 
     private static void await(List<Thread> closers) {
-        Deadline deadline = Deadline.in(Duration.ofSeconds(STOP_SECONDS));
+        Deadline deadline = Deadline.in(Duration.ofSeconds(STOP_TIMEOUT_SECONDS));
         for (Thread closer : closers) {
             try {
                 // 0 would wait forever.
@@ -172,7 +172,7 @@ public final class Launcher {
                 return;
             }
             if (closer.isAlive()) {
-                log.warn("{} did not end within {} s", closer.getName(), STOP_SECONDS);
+                log.warn("{} did not end within {} s", closer.getName(), STOP_TIMEOUT_SECONDS);
             }
         }
     }

@@ -91,7 +91,7 @@ public final class Node {
     }
 
     /** Returns one of the node's beans, or null if it has no such bean or isn't running. Each start makes new beans. */
-    public <T> @Nullable T part(Class<T> type) {
+    public <T> @Nullable T bean(Class<T> type) {
         ConfigurableApplicationContext running = context; // no lock: don't wait for a start in progress
         return running == null ? null : running.getBeanProvider(type).getIfAvailable();
     }

@@ -30,7 +30,7 @@ class RpcConfiguration {
     @Bean
     @Nullable
     Question backupQuestion(@Nullable ContinuousBackup backup) {
-        return backup == null ? null : new Question(ContinuousBackup.QUESTION, backup::handle);
+        return backup == null ? null : new Question(ContinuousBackup.REPORT_PATH, backup::handle);
     }
 
     @Bean

@@ -27,11 +27,11 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class SqlConfiguration {
 
-    private static final int READERS = 32;
+    private static final int MAX_READERS = 32;
 
     @Bean
     ReaderPool readers(SqliteStateMachine stateMachine) {
-        return new ReaderPool(stateMachine, READERS);
+        return new ReaderPool(stateMachine, MAX_READERS);
     }
 
     @Bean

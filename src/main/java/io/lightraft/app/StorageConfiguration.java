@@ -38,9 +38,10 @@ class StorageConfiguration {
 
     @Bean
     SqliteStateMachine stateMachine(ClusterConfig cluster, NodeConfig node, DurableLog lockHolder) {
-        SqliteStateMachine machine = SqliteStateMachine.open(cluster.driver().database(node.index()), cluster.seed());
+        SqliteStateMachine machine =
+                SqliteStateMachine.open(cluster.driver().database(node.index()), cluster.initialLimits());
         Map<String, Long> inForce = machine.limits().settingsByName();
-        cluster.seed().settingsByName().forEach((name, value) -> {
+        cluster.initialLimits().settingsByName().forEach((name, value) -> {
             if (!value.equals(inForce.get(name))) {
                 log.info(
                         "{} is {} in this cluster, whatever lightraft.toml says, which is for a new one: POST"

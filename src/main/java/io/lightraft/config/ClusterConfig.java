@@ -57,7 +57,7 @@ public record ClusterConfig(
     }
 
     /** The limits that a new database starts with. An existing database keeps its own. */
-    public ClusterLimits seed() {
+    public ClusterLimits initialLimits() {
         return limits.ofCluster(driver.foreignKeys());
     }
 }

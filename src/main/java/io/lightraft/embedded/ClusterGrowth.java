@@ -43,12 +43,12 @@ final class ClusterGrowth implements AutoCloseable {
     private final Supplier<@Nullable Replica<?>> replica;
     private final List<Member> configured;
     private final Supplier<Map<String, String>> registry;
-    private final ScheduledExecutorService looks;
+    private final ScheduledExecutorService scheduler;
 
-    /** The registry entries of the schema lock, as last seen. {@link #turnsNanos} is when they last changed. */
-    private Map<String, String> turns = Map.of();
+    /** The registry entries of the schema lock, as last seen. {@link #lockQueueChangedNanos} is when they last changed. */
+    private Map<String, String> lockQueue = Map.of();
 
-    private long turnsNanos;
+    private long lockQueueChangedNanos;
 
     /**
      * Starts checking the members once a second.
@@ -63,9 +63,9 @@ final class ClusterGrowth implements AutoCloseable {
         this.replica = replica;
         this.configured = configured;
         this.registry = registry;
-        looks = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(node, "members"));
+        scheduler = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(node, "members"));
         RepeatedTask.start(
-                looks,
+                scheduler,
                 this::growIfLeading,
                 TimeUnit.SECONDS.toMillis(POLL_SECONDS),
                 TimeUnit.SECONDS.toMillis(POLL_SECONDS));
@@ -75,7 +75,7 @@ final class ClusterGrowth implements AutoCloseable {
         Replica<?> now = replica.get();
         ReplicaStatus status = now == null ? null : now.status();
         if (status == null || status.role() != NodeRole.LEADER || !status.ready()) {
-            turns = Map.of();
+            lockQueue = Map.of();
             return;
         }
         if (schemaChanges()) {
@@ -103,12 +103,13 @@ final class ClusterGrowth implements AutoCloseable {
     private boolean schemaChanges() {
         Map<String, String> now = new HashMap<>(registry.get());
         now.keySet().removeIf(name -> !name.startsWith(ClusterLock.PREFIX));
-        if (!now.equals(turns)) {
-            turns = now;
-            turnsNanos = System.nanoTime();
+        if (!now.equals(lockQueue)) {
+            lockQueue = now;
+            lockQueueChangedNanos = System.nanoTime();
         }
-        long renewedWithin = TimeUnit.MILLISECONDS.toNanos((long) ClusterLock.DEAD_BEATS * ClusterLock.BEAT_MILLIS);
-        return !now.isEmpty() && System.nanoTime() - turnsNanos < renewedWithin;
+        long renewedWithin =
+                TimeUnit.MILLISECONDS.toNanos((long) ClusterLock.MAX_MISSED_HEARTBEATS * ClusterLock.HEARTBEAT_MILLIS);
+        return !now.isEmpty() && System.nanoTime() - lockQueueChangedNanos < renewedWithin;
     }
 
     /**
@@ -153,6 +154,6 @@ final class ClusterGrowth implements AutoCloseable {
 
     @Override
     public void close() {
-        looks.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

@@ -33,9 +33,9 @@ final class ClusterLock {
     static final String PREFIX = "turn/";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    static final int BEAT_MILLIS = 2_000;
+    static final int HEARTBEAT_MILLIS = 2_000;
     private static final int POLL_MILLIS = 50;
-    static final int DEAD_BEATS = 8;
+    static final int MAX_MISSED_HEARTBEATS = 8;
 
     private record Silence(String text, long sinceBeat) {}
 
@@ -72,7 +72,7 @@ final class ClusterLock {
             write(); // number 0 means "about to take a number"
             number = 1 + highest();
             write();
-            awaitTurn();
+            acquire();
             beats = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(node, "turn"));
             RepeatedTask.start(beats, this::stayAlive, beatMillis, beatMillis);
         } catch (RuntimeException e) {
@@ -135,7 +135,7 @@ final class ClusterLock {
         return others().values().stream().mapToLong(ClusterLock::number).max().orElse(0);
     }
 
-    private void awaitTurn() {
+    private void acquire() {
         Map<Integer, Silence> silent = new HashMap<>();
         Integer told = null;
         long written = System.nanoTime();
@@ -158,14 +158,13 @@ final class ClusterLock {
         others().forEach((other, text) -> {
             Silence silence = silent.get(other);
             if (silence != null && silence.text.equals(text) && isDead(silence)) {
-                registrar.register(
-                        PREFIX + other, null, TIMEOUT); // or every start would wait for this dead node again
+                registrar.register(PREFIX + other, null, TIMEOUT); // or every start would wait for this dead node again
             }
         });
     }
 
     private boolean isDead(Silence silence) {
-        return beat - silence.sinceBeat >= DEAD_BEATS;
+        return beat - silence.sinceBeat >= MAX_MISSED_HEARTBEATS;
     }
 
     /** Returns another live node whose turn comes before this one's, or null if there is none. */

@@ -56,7 +56,7 @@ final class EmbeddedDriverNode implements LocalNode {
     @Override
     public @Nullable String awaitReady(boolean anew, Deadline deadline) {
         if (anew) {
-            readiness.mistrust();
+            readiness.invalidate();
         }
         return readiness.await(deadline);
     }

@@ -45,7 +45,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(EmbeddedNode.class);
     private static final Duration GROWTH_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration TELL_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
 
     private final EmbeddedCluster cluster;
     private final Duration startTimeout;
@@ -90,7 +90,7 @@ public final class EmbeddedNode implements AutoCloseable {
         dataSource = dataSource(properties.jdbc());
         schemaChanges = members.size() == 1
                 ? null
-                : new ClusterLock(index, this::registry, this::register, ClusterLock.BEAT_MILLIS);
+                : new ClusterLock(index, this::registry, this::register, ClusterLock.HEARTBEAT_MILLIS);
     }
 
     /**
@@ -106,12 +106,12 @@ public final class EmbeddedNode implements AutoCloseable {
 
     /** Returns the cluster's registry: short texts by name. It is empty while the node is not running. */
     private Map<String, String> registry() {
-        SqliteStateMachine machine = node.part(SqliteStateMachine.class);
+        SqliteStateMachine machine = node.bean(SqliteStateMachine.class);
         return machine == null ? Map.of() : machine.registry();
     }
 
     private void register(String name, @Nullable String value, Duration timeout) {
-        Database database = node.part(Database.class);
+        Database database = node.bean(Database.class);
         if (database == null) {
             throw new ReplicaException.Stopped("the node of this application does not run");
         }
@@ -142,7 +142,7 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws StartupException if the node can't start, or there is no leader in time. The node is stopped then.
      */
     public void start() {
-        if (node.part(SqlEngine.class) == null) {
+        if (node.bean(SqlEngine.class) == null) {
             StartChecks.check(cluster);
         }
         try {
@@ -152,13 +152,13 @@ public final class EmbeddedNode implements AutoCloseable {
         }
         threads.keepIdle(true);
         try {
-            engine = node.part(SqlEngine.class);
+            engine = node.bean(SqlEngine.class);
             if (members.size() > 1) {
-                growth = new ClusterGrowth(index, () -> node.part(Replica.class), members, this::registry);
+                growth = new ClusterGrowth(index, () -> node.bean(Replica.class), members, this::registry);
             }
-            HttpListener http = node.part(HttpListener.class);
+            HttpListener http = node.bean(HttpListener.class);
             if (http != null) {
-                http.hasNoManagement();
+                http.disableManagement();
             }
             awaitLeader();
             ClusterGrowth growing = growth;
@@ -176,7 +176,7 @@ public final class EmbeddedNode implements AutoCloseable {
         long end = System.nanoTime() + startTimeout.toNanos();
         while (true) {
             long left = Duration.ofNanos(end - System.nanoTime()).toMillis();
-            String impediment = readiness.await(Deadline.in(Math.max(1, Math.min(left, TELL_INTERVAL.toMillis()))));
+            String impediment = readiness.await(Deadline.in(Math.max(1, Math.min(left, LOG_INTERVAL.toMillis()))));
             if (impediment == null) {
                 return;
             }
@@ -254,7 +254,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     /** Returns what the node knows about itself and the cluster, or null if it is not running. */
     public @Nullable ReplicaStatus status() {
-        Replica<?> replica = node.part(Replica.class);
+        Replica<?> replica = node.bean(Replica.class);
         return replica == null ? null : replica.status();
     }
 
@@ -276,7 +276,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     /** Returns the node's component of this type, or null if the node is not running. */
     public <T> @Nullable T part(Class<T> type) {
-        return node.part(type);
+        return node.bean(type);
     }
 
     /**
@@ -294,7 +294,7 @@ public final class EmbeddedNode implements AutoCloseable {
         engine = null;
         node.stop();
         threads.keepIdle(false);
-        readiness.mistrust();
+        readiness.invalidate();
     }
 
     @Override

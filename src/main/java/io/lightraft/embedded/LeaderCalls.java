@@ -23,7 +23,7 @@ final class LeaderCalls {
     /** The HTTP path on which the leader accepts these calls. */
     static final String PATH = "/raft/embedded";
 
-    private static final Duration SPARE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
 
     enum Kind {
         ADD,
@@ -89,7 +89,7 @@ final class LeaderCalls {
 
     private Answer ask(HttpTransport transport, int leader, Call call) {
         try {
-            Duration answerTimeout = Duration.ofMillis(call.timeoutMillis).plus(SPARE);
+            Duration answerTimeout = Duration.ofMillis(call.timeoutMillis).plus(TIMEOUT_MARGIN);
             byte[] answer = transport.call(RaftIds.of(leader), PATH, json.writeValueAsBytes(call), answerTimeout);
             return json.readValue(answer, Answer.class);
         } catch (IOException e) {

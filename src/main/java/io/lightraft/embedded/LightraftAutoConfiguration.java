@@ -39,7 +39,7 @@ public class LightraftAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    @Conditional(OtherDatabase.IsNotNamed.class)
+    @Conditional(OtherDatabase.NoOtherDatabaseCondition.class)
     DataSource dataSource(EmbeddedNode lightraftNode) {
         return lightraftNode.dataSource();
     }
@@ -50,8 +50,8 @@ public class LightraftAutoConfiguration {
     }
 
     @Bean
-    static SchemaChangesInTurn lightraftSchemaChangesInTurn(
+    static SchemaChangeLock lightraftSchemaChangesInTurn(
             ConfigurableListableBeanFactory beans, Environment environment) {
-        return new SchemaChangesInTurn(beans, environment);
+        return new SchemaChangeLock(beans, environment);
     }
 }

@@ -31,7 +31,7 @@ final class NodeReadiness {
     }
 
     /** Drops the cached answer. Call it when the node turns out not to be ready after all. */
-    void mistrust() {
+    void invalidate() {
         readyNanos = System.nanoTime() - TRUST_NANOS;
     }
 
@@ -52,7 +52,7 @@ final class NodeReadiness {
                 return null;
             } else if (now == null
                     || now.failure() != null
-                    || deadline.isOver()
+                    || deadline.hasPassed()
                     || Thread.currentThread().isInterrupted()) {
                 return impediment(now);
             }

@@ -19,7 +19,7 @@ final class OtherDatabase {
                 .anyMatch(environment::containsProperty);
     }
 
-    static final class IsNotNamed implements Condition {
+    static final class NoOtherDatabaseCondition implements Condition {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class SqlThreads {
 
     private static final long AWAKE_NANOS = 100_000;
-    private static final int IDLE_SECONDS = 30;
+    private static final int IDLE_TIMEOUT_SECONDS = 30;
 
     private final ThreadPoolExecutor threads;
     private final AtomicReferenceArray<@Nullable Worker> awake =
@@ -24,7 +24,7 @@ final class SqlThreads {
         threads = new ThreadPoolExecutor(
                 0,
                 Integer.MAX_VALUE,
-                IDLE_SECONDS,
+                IDLE_TIMEOUT_SECONDS,
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
                 new DaemonThreads(node, "sql"));
@@ -32,7 +32,7 @@ final class SqlThreads {
 
     /** Sets whether idle threads are kept for a while. Those of a stopped node would keep its classes loaded. */
     void keepIdle(boolean kept) {
-        threads.setKeepAliveTime(kept ? IDLE_SECONDS : 0, TimeUnit.SECONDS);
+        threads.setKeepAliveTime(kept ? IDLE_TIMEOUT_SECONDS : 0, TimeUnit.SECONDS);
     }
 
     void run(Runnable task) {

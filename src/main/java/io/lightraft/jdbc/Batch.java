@@ -3,7 +3,7 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.Sender.Risk;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
-import io.lightraft.jdbc.hrana.Reply;
+import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
@@ -25,12 +25,12 @@ final class Batch {
     /** The size at which a batch is split into several requests. Well below what a node accepts. */
     private static final long MAX_CHARS = 8 << 20;
 
-    private final Session session;
+    private final DriverSession session;
     private final List<BoundStatement> statements;
     private final Call call;
     private final List<Outcome> outcomes = new ArrayList<>();
 
-    Batch(Session session, List<BoundStatement> statements, Call call) {
+    Batch(DriverSession session, List<BoundStatement> statements, Call call) {
         this.session = session;
         this.statements = statements;
         this.call = call;
@@ -53,7 +53,7 @@ final class Batch {
             if (!together) {
                 oneByOne();
             } else if (!statements.isEmpty()) {
-                session.prepare(SqlKind.WRITE);
+                session.beforeStatement(SqlKind.WRITE);
                 long chars = statements.stream().mapToLong(Batch::chars).sum();
                 if (alone && chars < MAX_CHARS && !session.isReadOnly()) {
                     asOneWrite();
@@ -112,7 +112,7 @@ final class Batch {
         statements.forEach(statement -> steps.add(statement.step(When.AFTER_SUCCESS)));
         steps.add(new Step(When.AFTER_SUCCESS, "COMMIT"));
         steps.add(new Step(When.AFTER_FAILURE, "ROLLBACK"));
-        Reply reply = session.sender.send(steps, Risk.DONE_AT_ONCE, call);
+        ReplyReader reply = session.sender.send(steps, Risk.ATOMIC_WRITE, call);
         addOutcomes(reply, 1, statements.size());
     }
 
@@ -131,8 +131,8 @@ final class Batch {
                 steps.add(id == null ? statement.step(when) : Step.stored(when, id, statement.values()));
                 size += chars(statement);
             }
-            steps.add(Step.TELL_IF_OUTSIDE);
-            Reply reply = begins
+            steps.add(Step.AUTOCOMMIT_PROBE);
+            ReplyReader reply = begins
                     ? session.begin(steps, statements.get(first).sql(), call)
                     : session.sender.send(steps, Risk.IN_TRANSACTION, call);
             addOutcomes(reply, begins ? 1 : 0, next - first);
@@ -155,8 +155,8 @@ final class Batch {
         }
     }
 
-    private void addOutcomes(Reply reply, int firstStep, int count) throws SQLException {
-        Answers answers = new Answers();
+    private void addOutcomes(ReplyReader reply, int firstStep, int count) throws SQLException {
+        CollectedResults answers = new CollectedResults();
         try {
             answers.read(reply, firstStep, count);
         } catch (IOException e) {
@@ -165,7 +165,7 @@ final class Batch {
         outcomes.addAll(answers.outcomes);
         ServerError failure = answers.failure;
         if (session.transaction.isOpen()) {
-            session.transaction.follow(!answers.outside, null, failure);
+            session.transaction.updateFromNode(!answers.noTransaction, null, failure);
         }
         if (failure != null) {
             throw Errors.of(failure);
@@ -178,7 +178,7 @@ final class Batch {
      */
     private SQLException broken(IOException e) {
         SQLException lost = Errors.lost(String.valueOf(e.getMessage()), e);
-        session.loseWithStream(Risk.IN_TRANSACTION, lost);
+        session.endTransactionIfStreamBroke(Risk.IN_TRANSACTION, lost);
         return lost;
     }
 

@@ -28,15 +28,15 @@ import java.util.concurrent.locks.ReentrantLock;
 final class BeginModes {
 
     /** How quickly the first write must come to count as soon. A longer wait would block other writers for nothing. */
-    private static final long SOON_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_EARLY_WRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** How many times longer the first transaction of a kind may take, since the program has just started. */
-    private static final int FIRST = 10;
+    private static final int FIRST_RUN_FACTOR = 10;
 
     private static final int MAX_STATEMENTS = 1_000;
 
     /** The weight of the newest transaction in the moving average. */
-    private static final double NEWEST = 0.2;
+    private static final double NEWEST_WEIGHT = 0.2;
 
     private static final Map<List<Host>, BeginModes> CLUSTERS = new ConcurrentHashMap<>();
 
@@ -59,7 +59,7 @@ final class BeginModes {
     };
 
     static BeginModes of(List<Host> cluster) {
-        return CLUSTERS.computeIfAbsent(cluster, hosts -> new BeginModes(SOON_NANOS));
+        return CLUSTERS.computeIfAbsent(cluster, hosts -> new BeginModes(MAX_EARLY_WRITE_NANOS));
     }
 
     BeginModes(long soonNanos) {
@@ -76,7 +76,7 @@ final class BeginModes {
             if (firstSql.equals(tooLate.remove(Thread.currentThread()))) {
                 return true;
             }
-            long left = FIRST * soonNanos;
+            long left = FIRST_RUN_FACTOR * soonNanos;
             while (left > 0 && !writers.containsKey(firstSql) && !open.add(firstSql)) {
                 left = learned.awaitNanos(left);
             }
@@ -118,9 +118,9 @@ final class BeginModes {
     void learn(String firstSql, long nanos) {
         lock.lock();
         try {
-            long soon = writers.containsKey(firstSql) ? soonNanos : FIRST * soonNanos;
+            long soon = writers.containsKey(firstSql) ? soonNanos : FIRST_RUN_FACTOR * soonNanos;
             double wroteSoon = nanos >= 0 && nanos < soon ? 1 : 0;
-            writers.merge(firstSql, wroteSoon, (before, newest) -> before + NEWEST * (newest - before));
+            writers.merge(firstSql, wroteSoon, (before, newest) -> before + NEWEST_WEIGHT * (newest - before));
             open.remove(firstSql);
             learned.signalAll();
         } finally {

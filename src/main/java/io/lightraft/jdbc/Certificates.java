@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 /** Chooses the certificates that the driver trusts, according to the URL's properties. */
 final class Certificates {
 
-    private record Read(FileTime changed, SSLSocketFactory factory) {}
+    private record LoadedCertificates(FileTime changed, SSLSocketFactory factory) {}
 
     /**
      * One socket factory per certificate file, so that connections share TLS sessions. Reloaded when the file changes.
      */
-    private static final Map<Path, Read> FILES = new ConcurrentHashMap<>();
+    private static final Map<Path, LoadedCertificates> FILES = new ConcurrentHashMap<>();
 
     private Certificates() {}
 
@@ -41,14 +41,14 @@ final class Certificates {
         Path path = Path.of(file).toAbsolutePath();
         try {
             FileTime changed = Files.getLastModifiedTime(path);
-            Read known = FILES.get(path);
+            LoadedCertificates known = FILES.get(path);
             if (known == null || !known.changed().equals(changed)) {
-                known = new Read(changed, trusting(path));
+                known = new LoadedCertificates(changed, trusting(path));
                 FILES.put(path, known);
             }
             return known.factory();
         } catch (IOException | GeneralSecurityException e) {
-            SQLException wrong = ConnectionUrl.wrong(
+            SQLException wrong = ConnectionUrl.invalid(
                     "The property ca names " + path + ", which has no certificates in PEM that could be read: " + e);
             wrong.initCause(e);
             throw wrong;

@@ -53,7 +53,7 @@ final class ConnectionUrl {
         this.text = text;
         String rest = text.substring(PREFIX.length());
         if (local == null && !rest.startsWith("//")) {
-            throw wrong(FORM + ", and not like " + text);
+            throw invalid(FORM + ", and not like " + text);
         }
         int query = rest.indexOf('?');
         String place = rest.substring(2, query < 0 ? rest.length() : query);
@@ -87,7 +87,7 @@ final class ConnectionUrl {
                 String name = decoded(equals < 0 ? pair : pair.substring(0, equals));
                 Property property = Property.of(name);
                 if (property == null) {
-                    throw wrong("The URL has a property '" + name + "', which is not known. There are "
+                    throw invalid("The URL has a property '" + name + "', which is not known. There are "
                             + Arrays.stream(Property.values())
                                     .map(Property::key)
                                     .collect(Collectors.joining(", ")));
@@ -102,14 +102,15 @@ final class ConnectionUrl {
         try {
             return java.net.URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw wrong("In the URL, '" + value + "' has a % that no two digits follow. Write %25 for a percent sign");
+            throw invalid(
+                    "In the URL, '" + value + "' has a % that no two digits follow. Write %25 for a percent sign");
         }
     }
 
     private static List<Host> hosts(String place) throws SQLException {
         int slash = place.indexOf('/');
         if (slash >= 0 && slash < place.length() - 1) {
-            throw wrong("The URL names a database, '" + place.substring(slash + 1)
+            throw invalid("The URL names a database, '" + place.substring(slash + 1)
                     + "', but a cluster has a single one, without a name. End the URL with the slash before it");
         }
         List<Host> hosts = new ArrayList<>();
@@ -124,7 +125,7 @@ final class ConnectionUrl {
         boolean withPort = colon > host.lastIndexOf(']');
         String name = withPort ? host.substring(0, colon) : host;
         if (name.indexOf('@') >= 0) {
-            throw wrong("The URL has a login before the host. Give it as properties: ?user=NAME&password=PASSWORD");
+            throw invalid("The URL has a login before the host. Give it as properties: ?user=NAME&password=PASSWORD");
         }
         try {
             int port = withPort ? Integer.parseInt(host.substring(colon + 1)) : DEFAULT_PORT;
@@ -134,7 +135,7 @@ final class ConnectionUrl {
         } catch (NumberFormatException e) {
             // reported below
         }
-        throw wrong("'" + host + "' in the URL has no port between 1 and 65535 behind its colon");
+        throw invalid("'" + host + "' in the URL has no port between 1 and 65535 behind its colon");
     }
 
     private @Nullable String authorization() {
@@ -152,11 +153,11 @@ final class ConnectionUrl {
         try {
             return name.equals("system") ? ZoneId.systemDefault() : ZoneId.of(name);
         } catch (DateTimeException e) {
-            throw wrong("The property zone is '" + name + "', and not a zone such as UTC, Europe/Vienna or system");
+            throw invalid("The property zone is '" + name + "', and not a zone such as UTC, Europe/Vienna or system");
         }
     }
 
-    static SQLException wrong(String message) {
+    static SQLException invalid(String message) {
         return new SQLNonTransientConnectionException(message + ".", "08001");
     }
 
@@ -179,7 +180,7 @@ final class ConnectionUrl {
     }
 
     String get(Property property) {
-        return values.getOrDefault(property, property.standard());
+        return values.getOrDefault(property, property.defaultValue());
     }
 
     boolean isOn(Property property) {

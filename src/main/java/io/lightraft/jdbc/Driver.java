@@ -88,7 +88,8 @@ public final class Driver implements java.sql.Driver {
         ConnectionUrl given = acceptsURL(url) ? new ConnectionUrl(url, info == null ? new Properties() : info) : null;
         List<DriverPropertyInfo> all = new ArrayList<>();
         Arrays.stream(Property.values())
-                .forEach(property -> all.add(property.info(given == null ? property.standard() : given.get(property))));
+                .forEach(property ->
+                        all.add(property.info(given == null ? property.defaultValue() : given.get(property))));
         return all.toArray(new DriverPropertyInfo[0]);
     }
 

@@ -49,7 +49,7 @@ public final class EmbeddedDataSource implements DataSource {
             Property property = Arrays.stream(Property.values())
                     .filter(candidate -> letters(candidate.key()).equalsIgnoreCase(letters(name)))
                     .findFirst()
-                    .orElseThrow(() -> ConnectionUrl.wrong("There is no property " + name + ", but "
+                    .orElseThrow(() -> ConnectionUrl.invalid("There is no property " + name + ", but "
                             + Arrays.stream(Property.values())
                                     .map(Property::key)
                                     .collect(Collectors.joining(", "))));

@@ -1,7 +1,7 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.Sender.Risk;
-import io.lightraft.jdbc.hrana.Reply;
+import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -14,8 +14,8 @@ final class IncomingRows implements Rows.Source {
     private static final long MAX_BYTES = 1 << 20;
     private static final int BYTES_OF_VALUE = 24;
 
-    private final Session session;
-    private final Reply reply;
+    private final DriverSession session;
+    private final ReplyReader reply;
     private final @Nullable SqlKind change;
     private final Risk risk;
     private final boolean inTransaction;
@@ -30,7 +30,7 @@ final class IncomingRows implements Rows.Source {
      * @param reply the reply, positioned at that statement
      * @param change the kind of the statement if it may begin or end a transaction, otherwise null
      */
-    IncomingRows(Session session, Reply reply, @Nullable SqlKind change, Risk risk) {
+    IncomingRows(DriverSession session, ReplyReader reply, @Nullable SqlKind change, Risk risk) {
         this.session = session;
         this.reply = reply;
         this.change = change;
@@ -75,7 +75,7 @@ final class IncomingRows implements Rows.Source {
             return Errors.cutOff(e);
         }
         SQLException failure = risk.mayCommit() ? Errors.unanswered(e) : Errors.lost(String.valueOf(e.getMessage()), e);
-        session.loseWithStream(risk, failure);
+        session.endTransactionIfStreamBroke(risk, failure);
         return failure;
     }
 
@@ -111,7 +111,7 @@ final class IncomingRows implements Rows.Source {
         }
         finished = true;
         if (inTransaction || change != null) {
-            session.transaction.follow(!outside, change, error);
+            session.transaction.updateFromNode(!outside, change, error);
         } else {
             reply.closeUnlessOf(session.sender.stream());
         }

@@ -7,8 +7,8 @@ import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.metadata.Schema;
 import io.lightraft.jdbc.metadata.SchemaMetaData;
-import io.lightraft.jdbc.value.Moments;
-import io.lightraft.jdbc.value.Zoned;
+import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.TimeZoneSource;
 import java.sql.ClientInfoStatus;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -27,18 +27,18 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** A JDBC connection to the cluster. Opening, resetting and closing it is cheap, unless a transaction is open. */
-final class LightraftConnection extends PlainConnection implements Schema, Zoned {
+final class LightraftConnection extends PlainConnection implements Schema, TimeZoneSource {
 
     private final ConnectionUrl url;
-    private final Session session;
-    private final Moments moments;
+    private final DriverSession session;
+    private final DateTimes moments;
     private int isolation = TRANSACTION_SERIALIZABLE;
     private int savepoints;
 
     private LightraftConnection(ConnectionUrl url) {
         this.url = url;
-        this.session = new Session(url);
-        this.moments = new Moments(url.zone(), url.writesMillis());
+        this.session = new DriverSession(url);
+        this.moments = new DateTimes(url.zone(), url.writesMillis());
     }
 
     static LightraftConnection open(ConnectionUrl url) throws SQLException {
@@ -52,11 +52,11 @@ final class LightraftConnection extends PlainConnection implements Schema, Zoned
         return connection;
     }
 
-    Session session() {
+    DriverSession session() {
         return session;
     }
 
-    Moments moments() {
+    DateTimes moments() {
         return moments;
     }
 
@@ -95,20 +95,20 @@ final class LightraftConnection extends PlainConnection implements Schema, Zoned
         }
     }
 
-    private PreparedStatement prepare(String sql, Keys keys) throws SQLException {
+    private PreparedStatement prepare(String sql, GeneratedKeys keys) throws SQLException {
         checkOpen();
         return new LightraftPreparedStatement(this, sql, keys);
     }
 
     @Override
     public PreparedStatement prepareStatement(String sql) throws SQLException {
-        return prepare(sql, Keys.NONE);
+        return prepare(sql, GeneratedKeys.NONE);
     }
 
     @Override
     public PreparedStatement prepareStatement(String sql, int type, int concurrency) throws SQLException {
         checkResult(concurrency);
-        return prepare(sql, Keys.NONE);
+        return prepare(sql, GeneratedKeys.NONE);
     }
 
     @Override
@@ -119,17 +119,17 @@ final class LightraftConnection extends PlainConnection implements Schema, Zoned
 
     @Override
     public PreparedStatement prepareStatement(String sql, int generatedKeys) throws SQLException {
-        return prepare(sql, Keys.of(generatedKeys));
+        return prepare(sql, GeneratedKeys.of(generatedKeys));
     }
 
     @Override
     public PreparedStatement prepareStatement(String sql, int[] columns) throws SQLException {
-        return prepare(sql, Keys.of(columns));
+        return prepare(sql, GeneratedKeys.of(columns));
     }
 
     @Override
     public PreparedStatement prepareStatement(String sql, String[] columns) throws SQLException {
-        return prepare(sql, Keys.of(columns));
+        return prepare(sql, GeneratedKeys.of(columns));
     }
 
     @Override

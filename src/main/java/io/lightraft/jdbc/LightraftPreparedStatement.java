@@ -36,11 +36,11 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
     private static final Object UNSET = new Object();
 
     private final String sql;
-    private final Keys keys;
+    private final GeneratedKeys keys;
     private final ParametersMetaData parameters;
     private final @Nullable Object[] values;
 
-    LightraftPreparedStatement(LightraftConnection connection, String sql, Keys keys) {
+    LightraftPreparedStatement(LightraftConnection connection, String sql, GeneratedKeys keys) {
         super(connection);
         this.sql = sql;
         this.keys = keys;

@@ -6,10 +6,10 @@ import io.lightraft.jdbc.base.Wrappers;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.value.Conversions;
+import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.MemoryBlob;
 import io.lightraft.jdbc.value.MemoryClob;
-import io.lightraft.jdbc.value.Moments;
 import io.lightraft.jdbc.value.Values;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -44,13 +44,13 @@ final class LightraftResultSet extends ResultSetByLabel {
     private final @Nullable Statement statement;
     private final Rows rows;
     private final ColumnsMetaData.Origin origin;
-    private final Moments moments;
+    private final DateTimes moments;
     private final long maxRows;
     private final Runnable whenClosed;
     private @Nullable Map<String, Integer> labels;
     private @Nullable Object @Nullable [] row;
     private long read;
-    private boolean behindLast;
+    private boolean afterLast;
     private boolean wasNull;
     private boolean closed;
 
@@ -65,7 +65,7 @@ final class LightraftResultSet extends ResultSetByLabel {
             @Nullable Statement statement,
             Rows rows,
             ColumnsMetaData.Origin origin,
-            Moments moments,
+            DateTimes moments,
             long maxRows,
             Runnable whenClosed) {
         this.statement = statement;
@@ -87,7 +87,7 @@ final class LightraftResultSet extends ResultSetByLabel {
         checkOpen();
         row = maxRows > 0 && read == maxRows ? null : rows.next();
         if (row == null) {
-            behindLast = read > 0;
+            afterLast = read > 0;
             rows.close();
             return false;
         }
@@ -137,7 +137,7 @@ final class LightraftResultSet extends ResultSetByLabel {
         @Nullable Object @Nullable [] current = row;
         if (current == null) {
             throw new SQLException(
-                    behindLast || read > 0 ? "There is no further row." : "There is no row yet: call next() first.",
+                    afterLast || read > 0 ? "There is no further row." : "There is no row yet: call next() first.",
                     "24000");
         } else if (column < 1 || column > current.length) {
             throw new SQLException("There is no column " + column + ", only 1 to " + current.length + ".", "07009");
@@ -351,13 +351,13 @@ final class LightraftResultSet extends ResultSetByLabel {
     @Override
     public boolean isBeforeFirst() throws SQLException {
         checkOpen();
-        return read == 0 && !behindLast && rows.peek() != null;
+        return read == 0 && !afterLast && rows.peek() != null;
     }
 
     @Override
     public boolean isAfterLast() throws SQLException {
         checkOpen();
-        return behindLast;
+        return afterLast;
     }
 
     @Override

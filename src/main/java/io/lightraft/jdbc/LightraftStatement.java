@@ -37,7 +37,7 @@ class LightraftStatement extends PlainStatement {
     /** The outcomes not yet handed to the program, when one SQL string had several statements. */
     private final Deque<Outcome> more = new ArrayDeque<>();
 
-    private Keys keysWanted = Keys.NONE;
+    private GeneratedKeys keysWanted = GeneratedKeys.NONE;
     private @Nullable Rows keys;
     private long maxRows;
     private int fetchSize;
@@ -60,7 +60,7 @@ class LightraftStatement extends PlainStatement {
      *
      * @return whether it produced a result set
      */
-    final boolean run(BoundStatement statement, Keys wanted) throws SQLException {
+    final boolean run(BoundStatement statement, GeneratedKeys wanted) throws SQLException {
         forget();
         more.clear();
         keysWanted = wanted;
@@ -150,7 +150,7 @@ class LightraftStatement extends PlainStatement {
     }
 
     final ResultSet query(BoundStatement statement) throws SQLException {
-        run(statement, Keys.NONE);
+        run(statement, GeneratedKeys.NONE);
         while (result == null && !more.isEmpty()) {
             nextResult();
         }
@@ -162,7 +162,7 @@ class LightraftStatement extends PlainStatement {
         return rows;
     }
 
-    final long update(BoundStatement statement, Keys wanted) throws SQLException {
+    final long update(BoundStatement statement, GeneratedKeys wanted) throws SQLException {
         if (run(statement, wanted)) {
             closeResult();
         }
@@ -176,42 +176,42 @@ class LightraftStatement extends PlainStatement {
 
     @Override
     public boolean execute(String sql) throws SQLException {
-        return run(new BoundStatement(sql), Keys.NONE);
+        return run(new BoundStatement(sql), GeneratedKeys.NONE);
     }
 
     @Override
     public boolean execute(String sql, int generatedKeys) throws SQLException {
-        return run(new BoundStatement(sql), Keys.of(generatedKeys));
+        return run(new BoundStatement(sql), GeneratedKeys.of(generatedKeys));
     }
 
     @Override
     public boolean execute(String sql, int[] columns) throws SQLException {
-        return run(new BoundStatement(sql), Keys.of(columns));
+        return run(new BoundStatement(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public boolean execute(String sql, String[] columns) throws SQLException {
-        return run(new BoundStatement(sql), Keys.of(columns));
+        return run(new BoundStatement(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public long executeLargeUpdate(String sql) throws SQLException {
-        return update(new BoundStatement(sql), Keys.NONE);
+        return update(new BoundStatement(sql), GeneratedKeys.NONE);
     }
 
     @Override
     public long executeLargeUpdate(String sql, int generatedKeys) throws SQLException {
-        return update(new BoundStatement(sql), Keys.of(generatedKeys));
+        return update(new BoundStatement(sql), GeneratedKeys.of(generatedKeys));
     }
 
     @Override
     public long executeLargeUpdate(String sql, int[] columns) throws SQLException {
-        return update(new BoundStatement(sql), Keys.of(columns));
+        return update(new BoundStatement(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public long executeLargeUpdate(String sql, String[] columns) throws SQLException {
-        return update(new BoundStatement(sql), Keys.of(columns));
+        return update(new BoundStatement(sql), GeneratedKeys.of(columns));
     }
 
     @Override
@@ -277,7 +277,7 @@ class LightraftStatement extends PlainStatement {
     }
 
     /** Sets which generated keys the batch of a prepared statement should return. */
-    final void wantKeys(Keys wanted) {
+    final void wantKeys(GeneratedKeys wanted) {
         keysWanted = wanted;
     }
 

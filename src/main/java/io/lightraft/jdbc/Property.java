@@ -28,18 +28,18 @@ enum Property {
     ONCE("false", "true|false", "gives each single write a key, so that it can be sent again when an answer is lost"),
     FOREIGN_KEYS("on", "on|off|true|false", "whether foreign keys are enforced");
 
-    private final String standard;
-    private final String form;
+    private final String defaultValue;
+    private final String pattern;
     private final String description;
 
     /**
      * Defines a property.
      *
-     * @param form a regular expression for the valid values, or empty to allow any
+     * @param pattern a regular expression for the valid values, or empty to allow any
      */
-    Property(String standard, String form, String description) {
-        this.standard = standard;
-        this.form = form;
+    Property(String defaultValue, String pattern, String description) {
+        this.defaultValue = defaultValue;
+        this.pattern = pattern;
         this.description = description;
     }
 
@@ -64,21 +64,21 @@ enum Property {
                 .orElse(null);
     }
 
-    String standard() {
-        return standard;
+    String defaultValue() {
+        return defaultValue;
     }
 
     void check(String value) throws SQLException {
-        if (!form.isEmpty() && !value.toLowerCase(Locale.ROOT).matches(form)) {
-            throw ConnectionUrl.wrong("The property " + key() + " is '" + value + "'. "
+        if (!pattern.isEmpty() && !value.toLowerCase(Locale.ROOT).matches(pattern)) {
+            throw ConnectionUrl.invalid("The property " + key() + " is '" + value + "'. "
                     + (choices().length == 0
                             ? "It has to be a number of milliseconds"
-                            : "It has to be " + form.replace("|", " or ")));
+                            : "It has to be " + pattern.replace("|", " or ")));
         }
     }
 
     private String[] choices() {
-        return form.indexOf('|') < 0 ? new String[0] : form.split("\\|");
+        return pattern.indexOf('|') < 0 ? new String[0] : pattern.split("\\|");
     }
 
     DriverPropertyInfo info(String value) {

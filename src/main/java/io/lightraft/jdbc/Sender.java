@@ -5,7 +5,7 @@ import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.HranaStream;
 import io.lightraft.jdbc.hrana.NodeException;
 import io.lightraft.jdbc.hrana.NodeException.Reason;
-import io.lightraft.jdbc.hrana.Reply;
+import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <caption>After a lost answer</caption>
  * <tr><td>the request was not sent completely</td><td>sent to the next node</td></tr>
  * <tr><td>{@link Risk#NONE}</td><td>sent again, once</td></tr>
- * <tr><td>{@link Risk#DONE_AT_ONCE}</td><td>outcome unknown; with {@code once=true}, resent with its key</td></tr>
- * <tr><td>{@link Risk#DONE_ONE_BY_ONE}</td><td>outcome unknown</td></tr>
+ * <tr><td>{@link Risk#ATOMIC_WRITE}</td><td>outcome unknown; with {@code once=true}, resent with its key</td></tr>
+ * <tr><td>{@link Risk#SEPARATE_WRITES}</td><td>outcome unknown</td></tr>
  * <tr><td>{@link Risk#IN_TRANSACTION}</td><td>the transaction is lost, and had no effect</td></tr>
  * <tr><td>{@link Risk#COMMITS}</td><td>outcome unknown</td></tr>
  * </table>
@@ -36,26 +36,26 @@ final class Sender {
     enum Risk {
         /** The request leaves nothing behind: it only reads, or begins a transaction, which ends with its stream. */
         NONE,
-        DONE_AT_ONCE,
+        ATOMIC_WRITE,
         /** The request has several writes that commit separately, so it can't have an idempotency key. */
-        DONE_ONE_BY_ONE,
+        SEPARATE_WRITES,
         /** The request continues the stream's transaction, and can't be sent on another stream. */
         IN_TRANSACTION,
         /** The request continues the stream's transaction and may commit it. */
         COMMITS;
 
-        boolean goesOn() {
+        boolean continuesTransaction() {
             return this == IN_TRANSACTION || this == COMMITS;
         }
 
         /** Whether the request may commit something. Then only the complete answer shows what was done. */
         boolean mayCommit() {
-            return this == DONE_AT_ONCE || this == DONE_ONE_BY_ONE || this == COMMITS;
+            return this == ATOMIC_WRITE || this == SEPARATE_WRITES || this == COMMITS;
         }
     }
 
     /** How long to keep resending a write that has an idempotency key. */
-    private static final long ONCE_MILLIS = 60_000;
+    private static final long KEYED_RETRY_TIMEOUT_MILLIS = 60_000;
 
     /** How often to retry a request that could not be sent. */
     private static final int MAX_TRIES = 5;
@@ -107,9 +107,9 @@ final class Sender {
     /** Makes sure that there is a stream, and that it has the settings that the program made by PRAGMA. */
     void connect(Risk risk, Call call) throws IOException {
         willRun(call);
-        stream.connect(risk.goesOn(), call);
+        stream.connect(risk.continuesTransaction(), call);
         if (stream.isNew() && !settings.isEmpty()) {
-            Reply reply = stream.run(settings.steps(), true, null, call);
+            ReplyReader reply = stream.run(settings.steps(), true, null, call);
             while (reply.nextStep()) {
                 // Errors are not checked: these PRAGMAs have succeeded before.
             }
@@ -121,12 +121,12 @@ final class Sender {
      *
      * @return the reply, positioned at the first statement
      */
-    Reply send(List<Step> steps, Risk risk, Call call) throws SQLException {
-        String key = risk == Risk.DONE_AT_ONCE && url.isOn(Property.ONCE) ? newKey() : null;
-        Deadline retryDeadline = Deadline.in(ONCE_MILLIS).or(call.deadline());
+    ReplyReader send(List<Step> steps, Risk risk, Call call) throws SQLException {
+        String key = risk == Risk.ATOMIC_WRITE && url.isOn(Property.ONCE) ? newKey() : null;
+        Deadline retryDeadline = Deadline.in(KEYED_RETRY_TIMEOUT_MILLIS).or(call.deadline());
         boolean mayBeDone = false; // by a request whose answer was lost
         for (int tries = 1; ; tries++) {
-            boolean maySendAgain = key == null ? tries == 1 && risk == Risk.NONE : !retryDeadline.isOver();
+            boolean maySendAgain = key == null ? tries == 1 && risk == Risk.NONE : !retryDeadline.hasPassed();
             try {
                 connect(risk, call);
             } catch (IOException e) {
@@ -139,11 +139,11 @@ final class Sender {
                 continue;
             }
             try {
-                Reply reply = stream.run(steps, risk.mayCommit(), key, call);
+                ReplyReader reply = stream.run(steps, risk.mayCommit(), key, call);
                 reply.nextStep();
                 ServerError error = reply.error();
-                if (!isToBeRepeated(error, risk, maySendAgain, mayBeDone ? maySendAgain : tries <= MAX_TRIES)) {
-                    if (mayBeDone && error != null && error.leavesOpen()) {
+                if (!prepareRetry(error, risk, maySendAgain, mayBeDone ? maySendAgain : tries <= MAX_TRIES)) {
+                    if (mayBeDone && error != null && error.leavesOutcomeUnknown()) {
                         throw Errors.unanswered(new IOException(error.message()));
                     }
                     return reply;
@@ -152,7 +152,7 @@ final class Sender {
             } catch (NodeException e) {
                 boolean notSent = e.reason() == Reason.NOT_SENT;
                 if (notSent && !mayBeDone) {
-                    if (call.deadline().isOver()) {
+                    if (call.deadline().hasPassed()) {
                         throw Errors.timedOut(e);
                     } else if (tries > MAX_TRIES) {
                         throw Errors.notDone(e);
@@ -173,12 +173,12 @@ final class Sender {
     /**
      * Whether the node's answer allows a retry, on another node or a new stream. If so, gives up the current stream.
      */
-    private boolean isToBeRepeated(@Nullable ServerError error, Risk risk, boolean maySendAgain, boolean mayGoElsewhere)
+    private boolean prepareRetry(@Nullable ServerError error, Risk risk, boolean maySendAgain, boolean mayGoElsewhere)
             throws SQLException {
-        if (error == null || risk.goesOn()) {
+        if (error == null || risk.continuesTransaction()) {
             return false;
-        } else if (error.isOfNode() && mayGoElsewhere) {
-            stream.leave();
+        } else if (error.isNodeUnavailable() && mayGoElsewhere) {
+            stream.failOver();
             return true;
         } else if (error.is(ServerError.STREAM_EXPIRED) && !maySendAgain) {
             stream.close();
@@ -186,7 +186,7 @@ final class Sender {
             throw Errors.unknown("Outcome unknown: " + error.message() + " Look whether it was done.", null);
         }
         boolean again = maySendAgain
-                && (error.is(ServerError.STREAM_EXPIRED) || risk == Risk.DONE_AT_ONCE && error.is(ServerError.UNKNOWN));
+                && (error.is(ServerError.STREAM_EXPIRED) || risk == Risk.ATOMIC_WRITE && error.is(ServerError.UNKNOWN));
         if (again) {
             stream.close();
         }
@@ -201,7 +201,7 @@ final class Sender {
         boolean interrupted = false;
         boolean asks = false; // true once the outcome is in doubt and we must ask for it
         String key = newKey();
-        Deadline retryDeadline = Deadline.in(ONCE_MILLIS).or(call.deadline());
+        Deadline retryDeadline = Deadline.in(KEYED_RETRY_TIMEOUT_MILLIS).or(call.deadline());
         try {
             for (int tries = 1; ; tries++) {
                 // On a virtual thread an interrupt closes the socket. So clear it now, and restore it at the end.
@@ -213,7 +213,7 @@ final class Sender {
                     ServerError error = errorOf(stream.run(List.of(new Step(When.ALWAYS, "COMMIT")), true, key, call));
                     if (error == null) {
                         return;
-                    } else if (!error.leavesOpen()) {
+                    } else if (!error.leavesOutcomeUnknown()) {
                         throw Errors.of(error);
                     }
                     asks = true;
@@ -226,10 +226,10 @@ final class Sender {
                 } catch (IOException e) {
                     throw asks ? unknownCommit(e) : Errors.notDone(e);
                 }
-                if (retryDeadline.isOver() || call.isCancelled()) {
+                if (retryDeadline.hasPassed() || call.isCancelled()) {
                     throw unknownCommit(lost);
                 } else if (asks) {
-                    stream.leave();
+                    stream.failOver();
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
             }
@@ -243,7 +243,7 @@ final class Sender {
         }
     }
 
-    private static @Nullable ServerError errorOf(Reply reply) throws IOException {
+    private static @Nullable ServerError errorOf(ReplyReader reply) throws IOException {
         ServerError error = null;
         while (reply.nextStep()) {
             while (reply.nextRow() != null) {
@@ -268,7 +268,7 @@ final class Sender {
     private static SQLException unanswered(NodeException e, Risk risk) {
         return switch (risk) {
             case NONE -> Errors.notDone(e);
-            case DONE_AT_ONCE, DONE_ONE_BY_ONE, COMMITS -> Errors.unanswered(e);
+            case ATOMIC_WRITE, SEPARATE_WRITES, COMMITS -> Errors.unanswered(e);
             case IN_TRANSACTION ->
                 e.reason() == Reason.BROKEN ? Errors.lost(String.valueOf(e.getMessage()), e) : Errors.notDone(e);
         };
@@ -276,7 +276,7 @@ final class Sender {
 
     private static void pause(Risk risk, Call call) throws SQLException {
         try {
-            Thread.sleep(Math.min(PAUSE_MILLIS, call.deadline().millisLeft()));
+            Thread.sleep(Math.min(PAUSE_MILLIS, call.deadline().remainingMillis()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw risk.mayCommit()

@@ -13,7 +13,7 @@ enum SqlKind {
     /** Reads or changes a setting. Many PRAGMAs have no effect inside a transaction. */
     PRAGMA,
     /** Can't run within a transaction. */
-    ALONE,
+    NO_TRANSACTION,
     WRITE;
 
     static SqlKind of(String sql) {
@@ -44,7 +44,7 @@ enum SqlKind {
             case "BEGIN", "COMMIT", "END" -> CONTROL;
             case "SAVEPOINT", "RELEASE" -> SAVEPOINT;
             case "PRAGMA" -> PRAGMA;
-            case "VACUUM", "ATTACH", "DETACH" -> ALONE;
+            case "VACUUM", "ATTACH", "DETACH" -> NO_TRANSACTION;
             default -> WRITE;
         };
     }

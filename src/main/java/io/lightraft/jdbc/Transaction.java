@@ -16,7 +16,7 @@ final class Transaction {
         LOST
     }
 
-    private final BeginModes habits;
+    private final BeginModes beginModes;
     private State state = State.NONE;
     private @Nullable String firstRead;
     private long readNanos;
@@ -28,8 +28,8 @@ final class Transaction {
     private boolean isSavepoint;
     private String loss = "";
 
-    Transaction(BeginModes habits) {
-        this.habits = habits;
+    Transaction(BeginModes beginModes) {
+        this.beginModes = beginModes;
     }
 
     State state() {
@@ -83,7 +83,7 @@ final class Transaction {
      */
     private void learn() {
         if (firstRead != null) {
-            habits.learn(firstRead, nanosToWrite);
+            beginModes.learn(firstRead, nanosToWrite);
         }
         firstRead = null;
     }
@@ -95,9 +95,9 @@ final class Transaction {
      * @param change the kind of the statement if it may have begun or ended a transaction, otherwise null
      * @param failure the statement's error, or null
      */
-    void follow(boolean isOpen, @Nullable SqlKind change, @Nullable ServerError failure) {
+    void updateFromNode(boolean isOpen, @Nullable SqlKind change, @Nullable ServerError failure) {
         if (firstRead != null && failure != null && failure.is(ServerError.BUSY)) {
-            habits.cameTooLate(firstRead);
+            beginModes.cameTooLate(firstRead);
         }
         if (nanosToWrite >= 0) {
             learn();

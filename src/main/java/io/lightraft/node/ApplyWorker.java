@@ -1,6 +1,6 @@
 package io.lightraft.node;
 
-import io.lightraft.node.api.Durations;
+import io.lightraft.node.api.DurationStats;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.FailedEntryException;
@@ -57,7 +57,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
      * @param failed the index of an entry to apply as a failed write; 0 for none
      * @param round the sequence number of this task
      */
-    record GoOn(long failed, int round) implements Task {}
+    record Resume(long failed, int round) implements Task {}
 
     /**
      * Asks the worker to promise never to apply an entry, if it can make that promise.
@@ -68,23 +68,23 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     record GiveUp(long index, String reason, boolean ordered) implements Task {}
 
     /** The membership after a change, and where the members can be reached. */
-    record After(ConfState confState, List<Member> members) {}
+    record MembershipAfterChange(ConfState confState, List<Member> members) {}
 
     /** How long each batch took. */
-    final Durations applies = new Durations();
+    final DurationStats applies = new DurationStats();
 
     private final StateMachine<R> stateMachine;
-    private final Function<ConfChange, After> membershipAfter;
+    private final Function<ConfChange, MembershipAfterChange> membershipAfter;
     private final BiConsumer<List<AppliedEntry<R>>, List<Message>> applied;
     private final LogCompaction compaction;
     private final EntryAttempts attempts;
-    private final Consumer<StuckEntry> stands;
+    private final Consumer<StuckEntry> onStuck;
     private long appliedIndex;
 
     /**
-     * Whether the worker is stuck at the next entry. It then drops all entries; they come again after a {@link GoOn}.
+     * Whether the worker is stuck at the next entry. It then drops all entries; they come again after a {@link Resume}.
      */
-    private boolean standing;
+    private boolean stuck;
 
     private int round;
 
@@ -97,19 +97,19 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
      * Creates a worker that continues after {@code appliedIndex}.
      *
      * @param membershipAfter has the core apply a membership change, on the raft loop
-     * @param stands called when an entry can't be applied here, after all earlier results are reported
+     * @param onStuck called when an entry can't be applied here, after all earlier results are reported
      */
     ApplyWorker(
             StateMachine<R> stateMachine,
             long appliedIndex,
-            Function<ConfChange, After> membershipAfter,
+            Function<ConfChange, MembershipAfterChange> membershipAfter,
             BiConsumer<List<AppliedEntry<R>>, List<Message>> applied,
             LogCompaction compaction,
             EntryAttempts attempts,
-            Consumer<StuckEntry> stands) {
+            Consumer<StuckEntry> onStuck) {
         super(MAX_APPLIES_AT_ONCE);
         this.attempts = attempts;
-        this.stands = stands;
+        this.onStuck = onStuck;
         this.compaction = compaction;
         this.stateMachine = stateMachine;
         this.appliedIndex = appliedIndex;
@@ -137,7 +137,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     /** Continues after a snapshot that has replaced the state. Called on the worker's thread. */
     void restartAt(long snapshotIndex) {
         appliedIndex = snapshotIndex;
-        standing = false;
+        stuck = false;
         compaction.restarted(snapshotIndex);
     }
 
@@ -153,8 +153,8 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
             applies.clear();
             if (task instanceof BetweenBatches between) {
                 between.action().run();
-            } else if (task instanceof GoOn goOn) {
-                standing = false;
+            } else if (task instanceof Resume goOn) {
+                stuck = false;
                 failed = goOn.failed();
                 round = goOn.round();
             } else if (task instanceof GiveUp giveUp) {
@@ -166,11 +166,11 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     }
 
     private void giveUp(GiveUp order) {
-        StuckEntry promised = standing && order.index() == appliedIndex + 1
+        StuckEntry promised = stuck && order.index() == appliedIndex + 1
                 ? attempts.exhausted(order.index(), order.reason(), order.ordered())
                 : attempts.giveUpAhead(order.index(), appliedIndex, order.ordered());
         if (promised != null) {
-            stands.accept(promised.in(round));
+            onStuck.accept(promised.in(round));
         }
     }
 
@@ -178,7 +178,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         List<CommittedEntry> batch = new ArrayList<>();
         for (Message.StorageApply apply : applies) {
             for (Entry entry : apply.entries()) {
-                if (isStopping() || standing) {
+                if (isStopping() || stuck) {
                     // Committed entries stay in the log. A long backlog must not hold up the shutdown.
                     return;
                 }
@@ -196,7 +196,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 }
             }
         }
-        if (!standing) {
+        if (!stuck) {
             flush(
                     batch,
                     applies,
@@ -208,7 +208,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
 
     private CommittedEntry committed(Entry entry) {
         if (entry.type() != EntryType.NORMAL) {
-            After after = membershipAfter.apply(change(entry));
+            MembershipAfterChange after = membershipAfter.apply(change(entry));
             return new CommittedEntry(
                     entry.index(), entry.term(), null, ByteBuffer.allocate(0), after.confState(), after.members());
         }
@@ -304,7 +304,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
 
     /** Reports the entries that were applied before the stuck one, and then the stuck entry. */
     private void reportStuck(StuckEntry end, List<Message.StorageApply> applies) {
-        standing = true;
+        stuck = true;
         appliedIndex = end.index() - 1;
         List<Entry> done = applies.stream()
                 .flatMap(apply -> apply.entries().stream())
@@ -315,7 +315,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                         ? List.of()
                         : List.of(new Message.StorageApplyResponse(
                                 Message.APPLY_THREAD, applies.get(0).from(), 0, done)));
-        stands.accept(end.in(round));
+        onStuck.accept(end.in(round));
     }
 
     /** Applies entries and records their results. Returns how many were applied. */

@@ -15,7 +15,7 @@ final class CoreSettings {
      * @param applied the state that the core continues from
      * @param seed the seed for randomizing election timeouts
      */
-    static RaftConfig of(ReplicaConfig config, StateMachine.AppliedEntry applied, long seed) {
+    static RaftConfig of(ReplicaConfig config, StateMachine.AppliedPosition applied, long seed) {
         return RaftConfig.production(
                 config.raftId(),
                 config.electionTimeoutTicks(),

@@ -26,7 +26,7 @@ final class EventLoop implements Runnable {
 
     private static final Logger log = LoggerFactory.getLogger(EventLoop.class);
     private static final int MAX_EVENTS_PER_TURN = 1024;
-    private static final int REMEMBERED_EVENTS = 64;
+    private static final int MAX_REMEMBERED_EVENTS = 64;
     private static final long TIMEOUT_MILLIS = 500;
 
     private record Event(Object what, Runnable action, Runnable otherwise) {}
@@ -180,7 +180,7 @@ final class EventLoop implements Runnable {
     }
 
     private void remember(Object what) {
-        if (lastEvents.size() == REMEMBERED_EVENTS) {
+        if (lastEvents.size() == MAX_REMEMBERED_EVENTS) {
             lastEvents.poll();
         }
         lastEvents.add(what);

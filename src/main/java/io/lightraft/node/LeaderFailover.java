@@ -13,10 +13,10 @@ import io.lightraft.raft.api.Role;
 final class LeaderFailover {
 
     /** How often a follower campaigns early. After that, the election timeout takes over. */
-    private static final int ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
     /** The turns between two attempts of one node. The other nodes make their attempts in between. */
-    private static final int TURNS_BETWEEN = 3;
+    private static final int SLOTS_BETWEEN_ATTEMPTS = 3;
 
     private final Raft raft;
     private final PeerContacts contacts;
@@ -40,7 +40,7 @@ final class LeaderFailover {
         if (raft.role() == Role.FOLLOWER && raft.leaderId() == peer) {
             raft.forgetLeader();
             deadLeadersTerm = raft.term();
-            attemptsLeft = ATTEMPTS;
+            attemptsLeft = MAX_ATTEMPTS;
             waitTicks = 1 + votersBefore() * turnTicks;
         }
     }
@@ -55,7 +55,7 @@ final class LeaderFailover {
     /** Postpones this node's turn when another node asks for votes and its log is no shorter. */
     void otherCampaigns(Message.RequestPreVote request) {
         if (request.lastLogIndex() >= raft.lastIndex()) {
-            waitTicks = TURNS_BETWEEN * turnTicks;
+            waitTicks = SLOTS_BETWEEN_ATTEMPTS * turnTicks;
         }
     }
 
@@ -66,7 +66,7 @@ final class LeaderFailover {
     void tick() {
         if (raft.leaderId() == 0 && raft.term() == deadLeadersTerm && attemptsLeft > 0 && --waitTicks <= 0) {
             attemptsLeft--;
-            waitTicks = TURNS_BETWEEN * turnTicks;
+            waitTicks = SLOTS_BETWEEN_ATTEMPTS * turnTicks;
             raft.campaign();
         }
     }

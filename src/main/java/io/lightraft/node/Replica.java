@@ -1,7 +1,7 @@
 package io.lightraft.node;
 
 import io.lightraft.node.api.ContentHashes;
-import io.lightraft.node.api.Durations;
+import io.lightraft.node.api.DurationStats;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaStatus;
@@ -19,7 +19,7 @@ import io.lightraft.node.snapshot.LogCompaction;
 import io.lightraft.node.snapshot.LogRetention;
 import io.lightraft.node.snapshot.SnapshotInstaller;
 import io.lightraft.node.snapshot.Snapshots;
-import io.lightraft.node.snapshot.StateAheadOfLogException;
+import io.lightraft.node.snapshot.StateLogMismatchException;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.RaftIds;
 import io.lightraft.raft.api.Role;
@@ -81,7 +81,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
      * @param transport not started yet, or started with this replica afterwards; closed with it
      * @param snapshots closed with this replica
      * @param onFailure called once, on the failing thread, when the replica stops by itself
-     * @throws StateAheadOfLogException when the log does not reach up to what the state machine holds
+     * @throws StateLogMismatchException when the log does not reach up to what the state machine holds
      */
     public Replica(
             ReplicaConfig config,
@@ -106,8 +106,8 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         SnapshotInstaller installer = new SnapshotInstaller(
                 snapshots.files(), durableLog, snapshots.state(), stateMachine, config.members(), this::replaceState);
         installer.recover();
-        StateMachine.AppliedEntry applied = stateMachine.applied();
-        StateAheadOfLogException.check(applied, durableLog);
+        StateMachine.AppliedPosition applied = stateMachine.applied();
+        StateLogMismatchException.check(applied, durableLog);
         appliedIndex = applied.index();
         ReplicaEffects effects = new ReplicaEffects(config.raftId(), transport, snapshots);
         this.core = new ReplicaCore<>(
@@ -136,7 +136,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 this::applied,
                 compaction,
                 new EntryAttempts(new AttemptFiles(snapshots.files(), durableLog.lastIndex()), durableLog.lastIndex()),
-                standing -> loop.post(standing, () -> core.poison.stands(standing)));
+                standing -> loop.post(standing, () -> core.poison.onStuck(standing)));
         this.storage = new StorageWorker(durableLog, this::release, installer);
         effects.drive(storage, apply);
         this.maintenance = new Maintenance(snapshots, compaction, apply, this::fail);
@@ -174,11 +174,11 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     /**
      * Gives up the entry at which this node is stuck, on all nodes and on behalf of the {@code missing} members.
      *
-     * @return completes when this node has got past the entry; see {@link PoisonEntry#order} for how it fails
+     * @return completes when this node has got past the entry; see {@link PoisonEntry#skipByOperator} for how it fails
      */
     public CompletableFuture<Void> skip(long index, List<Integer> missing, Duration timeout) {
         List<Long> ids = missing.stream().map(RaftIds::of).toList();
-        return loop.<Void>ask("skip", done -> core.poison.order(index, ids, done))
+        return loop.<Void>ask("skip", done -> core.poison.skipByOperator(index, ids, done))
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -272,12 +272,12 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     }
 
     /** How long each sync of the log took. Every write waits for one. */
-    public Durations logSyncs() {
+    public DurationStats logSyncs() {
         return storage.syncs;
     }
 
     /** How long each batch of committed entries took to be applied. */
-    public Durations applies() {
+    public DurationStats applies() {
         return apply.applies;
     }
 
@@ -356,9 +356,9 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         }
     }
 
-    private void replaceState(SnapshotInstaller.Replacement replacement) throws IOException, InterruptedException {
-        StateMachine.AppliedEntry state = apply.runBetween(() -> {
-            StateMachine.AppliedEntry installed = replacement.run();
+    private void replaceState(SnapshotInstaller.StateSwap replacement) throws IOException, InterruptedException {
+        StateMachine.AppliedPosition state = apply.runBetween(() -> {
+            StateMachine.AppliedPosition installed = replacement.run();
             apply.restartAt(installed.index());
             appliedIndex = installed.index();
             return installed;
@@ -379,8 +379,9 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         }
     }
 
-    private ApplyWorker.After membershipAfter(ConfChange change) {
-        return loop.<ApplyWorker.After>ask("members changed", answer -> answer.complete(core.applyConfChange(change)))
+    private ApplyWorker.MembershipAfterChange membershipAfter(ConfChange change) {
+        return loop.<ApplyWorker.MembershipAfterChange>ask(
+                        "members changed", answer -> answer.complete(core.applyConfChange(change)))
                 .join();
     }
 

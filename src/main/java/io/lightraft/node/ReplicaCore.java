@@ -55,8 +55,8 @@ public final class ReplicaCore<R> {
 
     private static final int RESEND_TICKS = 10;
     private static final int EXPIRE_TICKS = 2;
-    private static final int COMPARE_MILLIS = 1000;
-    private static final int TELL_CLOCK_MILLIS = 5000;
+    private static final int COMPARE_INTERVAL_MILLIS = 1000;
+    private static final int CLOCK_REPORT_INTERVAL_MILLIS = 5000;
     private static final int UPGRADE_TIMEOUT_MILLIS = 10_000;
 
     /** How long one address of a member is tried before the other one, in election timeouts. */
@@ -103,7 +103,7 @@ public final class ReplicaCore<R> {
             ReplicaConfig config,
             UUID incarnation,
             LogStorage log,
-            StateMachine.AppliedEntry state,
+            StateMachine.AppliedPosition state,
             RulesVersions rules,
             StateHashes hashes,
             Quarantine quarantine,
@@ -114,8 +114,8 @@ public final class ReplicaCore<R> {
         this.config = config;
         this.effects = effects;
         this.wallClockMillis = wallClockMillis;
-        StateMachine.AppliedEntry applied = ClusterBootstrap.isBlank(log.lastIndex(), state)
-                ? new StateMachine.AppliedEntry(0, 0, ConfState.EMPTY)
+        StateMachine.AppliedPosition applied = ClusterBootstrap.isBlank(log.lastIndex(), state)
+                ? new StateMachine.AppliedPosition(0, 0, ConfState.EMPTY)
                 : state;
         SplittableRandom random =
                 new SplittableRandom(incarnation.getMostSignificantBits() ^ incarnation.getLeastSignificantBits());
@@ -247,11 +247,11 @@ public final class ReplicaCore<R> {
     }
 
     /** Applies a membership change that the apply worker has reached. */
-    ApplyWorker.After applyConfChange(ConfChange change) {
+    ApplyWorker.MembershipAfterChange applyConfChange(ConfChange change) {
         ConfState after = raft.applyConfChange(change);
         members.changed(change, after);
         streams.update();
-        return new ApplyWorker.After(after, members.list());
+        return new ApplyWorker.MembershipAfterChange(after, members.list());
     }
 
     /** Adopts the members of a snapshot that has replaced the state. */
@@ -392,11 +392,11 @@ public final class ReplicaCore<R> {
             }
             divergence.expire(nowMillis);
         }
-        if (isEvery(COMPARE_MILLIS) && raft.role() == Role.LEADER) {
+        if (isEvery(COMPARE_INTERVAL_MILLIS) && raft.role() == Role.LEADER) {
             divergence.openRound(raft.appliedIndex());
             upgrade.raiseIfAllKnow();
         }
-        if (isEvery(TELL_CLOCK_MILLIS)) {
+        if (isEvery(CLOCK_REPORT_INTERVAL_MILLIS)) {
             clocks.sendClock(others());
         }
         failover.tick();

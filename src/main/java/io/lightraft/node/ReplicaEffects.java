@@ -64,7 +64,7 @@ final class ReplicaEffects implements Effects {
 
     @Override
     public void applyAgain(long failed, int round) {
-        workers().apply().add(new ApplyWorker.GoOn(failed, round));
+        workers().apply().add(new ApplyWorker.Resume(failed, round));
     }
 
     @Override
@@ -93,7 +93,7 @@ final class ReplicaEffects implements Effects {
     }
 
     @Override
-    public void keepLogBehind(long index) {
+    public void keepLogAfter(long index) {
         keptLogIndex = index;
     }
 

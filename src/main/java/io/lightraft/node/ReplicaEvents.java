@@ -1,7 +1,7 @@
 package io.lightraft.node;
 
 import io.lightraft.node.health.DiskSpace;
-import io.lightraft.node.health.PeerMathematics;
+import io.lightraft.node.health.MathFingerprints;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.storage.LogListener;
@@ -18,7 +18,7 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
     private final ReplicaCore<?> core;
     private final int newestRules;
     private final String mathematics;
-    private final PeerMathematics peerMathematics;
+    private final MathFingerprints peerMathematics;
     private final LongSupplier appliedIndex;
     private final Snapshots snapshots;
     private final DiskSpace space;
@@ -46,7 +46,7 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
         this.core = core;
         this.newestRules = newestRules;
         this.mathematics = mathematics;
-        peerMathematics = new PeerMathematics(mathematics, alarms);
+        peerMathematics = new MathFingerprints(mathematics, alarms);
         this.appliedIndex = appliedIndex;
         this.snapshots = snapshots;
         this.space = space;

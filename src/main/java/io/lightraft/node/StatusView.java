@@ -100,22 +100,22 @@ final class StatusView {
         String what = reachable <= voters / 2
                 ? "no quorum: "
                 : raft.leaderId() == 0 ? "no leader: an election is under way, " : "no answer in time: ";
-        @Nullable String sought = soughtElsewhere();
+        @Nullable String sought = describeAddressMismatch();
         return what + reachable + " of " + voters + " voters reachable" + without(blank)
                 + (sought == null ? "" : "; " + sought);
     }
 
     private @Nullable String whyNoLeader() {
         @Nullable String emptied = emptiedMajority();
-        return emptied != null ? emptied : soughtElsewhere();
+        return emptied != null ? emptied : describeAddressMismatch();
     }
 
     /**
      * Explains why the others may look for this node at another address. Null if a leader is known, as it has found
      * this node.
      */
-    private @Nullable String soughtElsewhere() {
-        return raft.leaderId() == 0 ? known.soughtElsewhere(raft.id()) : null;
+    private @Nullable String describeAddressMismatch() {
+        return raft.leaderId() == 0 ? known.describeAddressMismatch(raft.id()) : null;
     }
 
     /**

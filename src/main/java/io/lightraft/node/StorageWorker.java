@@ -1,6 +1,6 @@
 package io.lightraft.node;
 
-import io.lightraft.node.api.Durations;
+import io.lightraft.node.api.DurationStats;
 import io.lightraft.node.snapshot.SnapshotInstaller;
 import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.Message;
@@ -26,7 +26,7 @@ final class StorageWorker extends Worker<StorageWorker.Task> {
     /** See {@link SnapshotInstaller#saveLeastIndexToVote}. */
     record SaveLeastIndexToVote(long leastIndexToVote) implements Task {}
 
-    final Durations syncs = new Durations();
+    final DurationStats syncs = new DurationStats();
 
     private final DurableLog log;
     private final Consumer<Message> release;

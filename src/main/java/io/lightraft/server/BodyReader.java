@@ -9,8 +9,8 @@ import java.time.Duration;
 public final class BodyReader {
 
     /** Thrown when a request body is too long. The message names the limit. */
-    public static final class TooLong extends RuntimeException {
-        private TooLong(int maxBytes) {
+    public static final class BodyTooLongException extends RuntimeException {
+        private BodyTooLongException(int maxBytes) {
             super(
                     "the request body is longer than requestBytes = " + maxBytes + "; send fewer statements at once",
                     null,
@@ -37,12 +37,12 @@ public final class BodyReader {
     /**
      * Reads the whole body, and claims the memory for it from the share.
      *
-     * @throws TooLong if the body is longer than the limit, before all of it is in memory
+     * @throws BodyTooLongException if the body is longer than the limit, before all of it is in memory
      */
     public byte[] read(HttpServletRequest request, RequestMemory.Share share) throws IOException {
         long announced = request.getContentLengthLong();
         if (announced > maxBytes) {
-            throw new TooLong(maxBytes);
+            throw new BodyTooLongException(maxBytes);
         }
         if (announced >= 0) {
             share.growTo(announced);
@@ -53,7 +53,7 @@ public final class BodyReader {
         do {
             chunk = request.getInputStream().readNBytes(CHUNK_BYTES);
             if (body.size() + chunk.length > maxBytes) {
-                throw new TooLong(maxBytes);
+                throw new BodyTooLongException(maxBytes);
             }
             share.growTo(body.size() + chunk.length);
             body.writeBytes(chunk);

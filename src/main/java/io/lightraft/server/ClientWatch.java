@@ -31,7 +31,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
      * How many requests may be watched at once. It is less than the port has threads, so that a node that waits for a
      * leader can still report its status.
      */
-    private static final int MAX_ANSWERS = 900;
+    private static final int MAX_REQUESTS = 900;
 
     /**
      * What Tomcat reports as available when the connection has ended after a complete request. More bytes would be the
@@ -42,9 +42,9 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ClientWatch.class);
 
     /** The requests that are being answered. Most end before the first check, so adding one must cost next to nothing. */
-    private final Set<Answer> answers = ConcurrentHashMap.newKeySet();
+    private final Set<WatchedRequest> answers = ConcurrentHashMap.newKeySet();
 
-    private final ScheduledThreadPoolExecutor looks = new ScheduledThreadPoolExecutor(1, task -> {
+    private final ScheduledThreadPoolExecutor poller = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "http-client-watch");
         thread.setDaemon(true);
         thread.setContextClassLoader(null); // Tomcat would take it for one that the web application forgot
@@ -54,7 +54,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     private final int maxAnswers;
 
     public ClientWatch() {
-        this(MAX_ANSWERS);
+        this(MAX_REQUESTS);
     }
 
     /**
@@ -65,7 +65,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     public ClientWatch(int maxAnswers) {
         super(true);
         this.maxAnswers = maxAnswers;
-        RepeatedTask.start(looks, this::checkClients, POLL_MILLIS, POLL_MILLIS);
+        RepeatedTask.start(poller, this::checkClients, POLL_MILLIS, POLL_MILLIS);
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
         if (!(request.getAttribute(ATTRIBUTE) instanceof org.apache.coyote.Request connection)) {
             return () -> {};
         }
-        Answer answer = new Answer(connection, gone, meanwhile);
+        WatchedRequest answer = new WatchedRequest(connection, gone, meanwhile);
         answers.add(answer);
         return () -> {
             answers.remove(answer);
@@ -107,7 +107,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
      *
      * @throws ReplicaException.Busy if too many requests are being answered; nothing was done
      */
-    public void checkRoom() {
+    public void checkCapacity() {
         if (answers.size() >= maxAnswers) {
             throw new ReplicaException.Busy("busy: " + maxAnswers
                     + " requests are under way at this node. Nothing was done; try again, or at another node.");
@@ -121,7 +121,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
         }
         try {
             // On one of Tomcat's own threads this check would wait a moment for the next request.
-            return looks.submit(() -> isGone(connection)).get();
+            return poller.submit(() -> isGone(connection)).get();
         } catch (ExecutionException | RejectedExecutionException e) {
             return false;
         } catch (InterruptedException e) {
@@ -151,7 +151,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     }
 
     /** A request that is being answered. */
-    private static final class Answer {
+    private static final class WatchedRequest {
 
         private final org.apache.coyote.Request connection;
         private final Runnable gone;
@@ -159,7 +159,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
         private final long startNanos = System.nanoTime();
         private boolean ended;
 
-        Answer(org.apache.coyote.Request connection, Runnable gone, Runnable meanwhile) {
+        WatchedRequest(org.apache.coyote.Request connection, Runnable gone, Runnable meanwhile) {
             this.connection = connection;
             this.gone = gone;
             this.meanwhile = meanwhile;
@@ -180,6 +180,6 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
 
     @Override
     public void close() {
-        looks.shutdownNow();
+        poller.shutdownNow();
     }
 }

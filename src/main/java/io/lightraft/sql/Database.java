@@ -60,7 +60,7 @@ public final class Database implements SqlEngine {
         this.readers = readers;
         Duration work = Duration.ofMillis(limits.workMillis());
         drops = new TableDrops(() -> readers.limits().settings());
-        QueryLimit limit = new QueryLimit(readers);
+        SchemaChecks limit = new SchemaChecks(readers);
         transactions = new SessionTransactions(
                 client, drops, new ReadOnlyTransactions(replicator, readers, Duration.ofMillis(limits.idleMillis())));
         commands = new ClusterCommands(replicator, readers, rulesVersion, work);
@@ -128,7 +128,7 @@ public final class Database implements SqlEngine {
                 Situation now = situation(reads.call(session, reading));
                 StatementPlan plan = StatementPlan.ofRequest(strings, options.atomic(), key, now);
                 AnswerCounter answers = new AnswerCounter(sink, plan);
-                if (plan.isWhole()) {
+                if (plan.isSingleStep()) {
                     session.inheritRowid();
                     runSteps(session, plan, reading, answers);
                     while (!options.atomic() && answers.next() < plan.size()) {
@@ -198,15 +198,15 @@ public final class Database implements SqlEngine {
             throws IOException {
         while (answers.next() < plan.size()) {
             boolean wasOpen = session.isInTransaction();
-            session.made = wasOpen ? session.made : null;
-            Call call = reads.call(session, options);
+            session.createdRelations = wasOpen ? session.createdRelations : null;
+            RequestContext call = reads.call(session, options);
             int begin = answers.next();
             Step step = plan.next(begin, situation(call));
             int end = begin + step.statements().size();
             try {
                 runStep(call, step, answers);
             } catch (ReplicaException.OutcomeUnknown e) {
-                if (plan.isWhole() || answers.next() == end - 1) { // the client reports it for the whole request
+                if (plan.isSingleStep() || answers.next() == end - 1) { // the client reports it for the whole request
                     throw e;
                 }
                 while (answers.next() < end) { // they were sent together
@@ -216,7 +216,7 @@ public final class Database implements SqlEngine {
             OpenTransaction open = session.transaction;
             boolean ended = open == null ? wasOpen : open.failure != null;
             boolean leavesOut = plan.endOfLine(answers.last()) > answers.last() + 1;
-            if (plan.isWhole()
+            if (plan.isSingleStep()
                     ? answers.next() < end
                     : answers.hasOwnFailure() || answers.lastFailed() && (leavesOut || ended)) {
                 return;
@@ -248,7 +248,7 @@ public final class Database implements SqlEngine {
         }
     }
 
-    private Situation situation(Call call) {
+    private Situation situation(RequestContext call) {
         Session session = call.session();
         return new Situation() {
 
@@ -269,18 +269,18 @@ public final class Database implements SqlEngine {
 
             @Override
             public boolean isEntryOfItsOwn(ParsedStatement statement) {
-                return !session.isInTransaction() && drops.isSpecial(session, statement);
+                return !session.isInTransaction() && drops.ignoresForeignKeys(session, statement);
             }
         };
     }
 
-    private void runStep(Call call, Step step, AnswerCounter answers) throws IOException {
+    private void runStep(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         boolean transaction = step.isWholeTransaction();
         if (transaction) {
             answers.nothing();
         }
         Step inner = transaction ? step.part(1, step.statements().size() - 1) : step;
-        switch (step.how()) {
+        switch (step.kind()) {
             case ENTRY -> writes.write(call, inner, answers);
             case SNAPSHOT -> reads.read(call, inner, answers);
             case TRANSACTION -> transactions.within(call, inner, answers);
@@ -291,7 +291,7 @@ public final class Database implements SqlEngine {
         }
     }
 
-    private void alone(Call call, Step step, AnswerCounter answers) throws IOException {
+    private void alone(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
         ParsedStatement statement = step.statements().get(0);
         boolean open = session.isInTransaction();

@@ -25,7 +25,7 @@ final class OpenTransaction {
      * leader.
      */
     @Nullable
-    Reader reader;
+    ReadConnection reader;
 
     boolean onLeader;
 

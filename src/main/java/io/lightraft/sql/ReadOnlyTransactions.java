@@ -39,15 +39,15 @@ final class ReadOnlyTransactions {
      * @return null if they were run; otherwise why the transaction is over, in which case nothing was run
      */
     @Nullable
-    String run(Call call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
+    String run(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
-        Reader reader = open.reader == null ? borrowReader(call, open) : open.reader;
+        ReadConnection reader = open.reader == null ? borrowReader(call, open) : open.reader;
         String whyEnded = reader.whyEnded();
-        reader.allow(call.work());
+        reader.setWorkLimit(call.work());
         if (!readers.isLent(reader)) {
             return whyEnded;
         }
-        session.runs(reader::expire);
+        session.setCanceller(reader::expire);
         try {
             for (ParsedStatement statement : step.statements()) {
                 Settings settings = session.settings(readers.limits().settings());
@@ -63,14 +63,14 @@ final class ReadOnlyTransactions {
                 }
             }
         } finally {
-            session.runs(null);
-            reader.rest(idle);
+            session.setCanceller(null);
+            reader.markIdle(idle);
         }
         return null;
     }
 
     /** Whether a transaction runs on this node. The first call decides, and reserves one of the readers for it. */
-    boolean has(OpenTransaction open) {
+    boolean tryRunLocally(OpenTransaction open) {
         if (open.readOnly && open.reader == null && !open.onLeader) {
             open.onLeader = !free.tryAcquire();
         }
@@ -78,10 +78,10 @@ final class ReadOnlyTransactions {
     }
 
     /** Borrows a reader that sees everything committed before the transaction's first statement arrived. */
-    private Reader borrowReader(Call call, OpenTransaction open) {
+    private ReadConnection borrowReader(RequestContext call, OpenTransaction open) {
         try {
             Reads.await(replicator.readIndex(call.deadline().remaining()), call.deadline());
-            Reader reader = readers.borrow(call);
+            ReadConnection reader = readers.borrow(call);
             open.reader = reader;
             return reader;
         } finally {
@@ -92,7 +92,7 @@ final class ReadOnlyTransactions {
     }
 
     void end(OpenTransaction open) {
-        Reader reader = open.reader;
+        ReadConnection reader = open.reader;
         if (reader != null) {
             open.reader = null;
             readers.giveBack(reader);

@@ -40,10 +40,10 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long the log's clock is cached. An outdated value is safe: it only proves less. */
-    private static final Duration CLOCK_LIFE = Duration.ofSeconds(30);
+    private static final Duration CLOCK_LIFETIME = Duration.ofSeconds(30);
 
     /** How long the node's own queries may wait for a reader, and how long they may run. */
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration INTERNAL_READ_TIMEOUT = Duration.ofSeconds(1);
 
     private static final int POLL_MILLIS = 200;
     private static final int CLOSE_TIMEOUT_SECONDS = 10;
@@ -52,17 +52,17 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     private final SqliteStateMachine machine;
     private final int size;
     private final Semaphore free;
-    private final Deque<Reader> idle = new ArrayDeque<>();
-    private final Set<Reader> busy = new HashSet<>();
+    private final Deque<ReadConnection> idle = new ArrayDeque<>();
+    private final Set<ReadConnection> busy = new HashSet<>();
     private final ScheduledThreadPoolExecutor clock;
     /** The log's clock, as it was at {@link #clockReadNanos}. */
     private volatile long lastClockMillis;
 
     private volatile long clockReadNanos =
-            System.nanoTime() - CLOCK_LIFE.multipliedBy(2).toNanos();
+            System.nanoTime() - CLOCK_LIFETIME.multipliedBy(2).toNanos();
 
     /** How often the database file has been replaced. */
-    private final AtomicInteger files = new AtomicInteger();
+    private final AtomicInteger fileReplacements = new AtomicInteger();
 
     /**
      * Creates a pool for the state machine's database file.
@@ -95,12 +95,12 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
 
     /** Returns a number that changes whenever the schema may have changed. */
     int generation() {
-        return machine.writeGate().generation() + files.get();
+        return machine.writeGate().generation() + fileReplacements.get();
     }
 
     /** An action that uses a reader. */
     interface Use<T> {
-        T with(Reader reader) throws IOException, SQLException;
+        T with(ReadConnection reader) throws IOException, SQLException;
     }
 
     /**
@@ -109,18 +109,18 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
      * @throws ReplicaException.Busy if no reader became free in time
      * @throws IOException if the action throws it
      */
-    <T> T read(Call call, Use<T> use) throws IOException {
+    <T> T read(RequestContext call, Use<T> use) throws IOException {
         acquire(call.deadline());
-        Reader reader = null;
+        ReadConnection reader = null;
         try {
             reader = lend(call.work());
-            call.session().runs(reader::expire);
+            call.session().setCanceller(reader::expire);
             reader.begin(call.session(), call.session().settings(limits().settings()));
             return use.with(reader);
         } catch (SQLException e) {
             throw unreadable(e);
         } finally {
-            call.session().runs(null);
+            call.session().setCanceller(null);
             if (reader == null) {
                 free.release();
             } else {
@@ -135,9 +135,9 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
      *
      * @throws ReplicaException.Busy if no reader became free in time
      */
-    Reader borrow(Call call) {
+    ReadConnection borrow(RequestContext call) {
         acquire(call.deadline());
-        Reader reader = null;
+        ReadConnection reader = null;
         try {
             reader = lend(call.work());
             reader.begin(call.session(), call.session().settings(limits().settings()));
@@ -153,7 +153,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     }
 
     /** Whether the reader is still lent, that is, the pool has not taken it away. */
-    synchronized boolean isLent(Reader reader) {
+    synchronized boolean isLent(ReadConnection reader) {
         return busy.contains(reader);
     }
 
@@ -164,7 +164,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
 
     @Override
     public long clockMillis() {
-        if (System.nanoTime() - clockReadNanos > CLOCK_LIFE.toNanos()) {
+        if (System.nanoTime() - clockReadNanos > CLOCK_LIFETIME.toNanos()) {
             readNow(this::clockMillis, 0L);
         }
         return lastClockMillis;
@@ -182,22 +182,22 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     }
 
     @Override
-    public Fate of(IdempotencyKey key, long term, long sinceMillis) {
+    public CommitFate of(IdempotencyKey key, long term, long sinceMillis) {
         return readNow(
                 connection -> {
                     List<StatementResult> results = IdempotencyStore.find(connection, key);
                     AppliedState state = note(InternalTables.readState(SqliteConnections.jdbc(connection)));
                     if (results != null) {
-                        return new Fate.Applied(results);
+                        return new CommitFate.Applied(results);
                     }
                     if (state.term() <= term) {
-                        return new Fate.Open();
+                        return new CommitFate.Undecided();
                     }
                     return IdempotencyStore.remembersSince(connection, key, sinceMillis)
-                            ? new Fate.Never()
-                            : new Fate.Forgotten();
+                            ? new CommitFate.Never()
+                            : new CommitFate.Forgotten();
                 },
-                new Fate.Open());
+                new CommitFate.Undecided());
     }
 
     @Override
@@ -214,7 +214,9 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
      */
     private <T> T readNow(Query<T> query, T otherwise) {
         try {
-            return read(Call.ofNode(SOON, SOON), reader -> query.run(reader.connection));
+            return read(
+                    RequestContext.ofNode(INTERNAL_READ_TIMEOUT, INTERNAL_READ_TIMEOUT),
+                    reader -> query.run(reader.connection));
         } catch (IOException | DataAccessException | ReplicaException e) {
             return otherwise;
         }
@@ -232,8 +234,8 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         }
     }
 
-    private Reader lend(Duration work) throws SQLException {
-        Reader reader;
+    private ReadConnection lend(Duration work) throws SQLException {
+        ReadConnection reader;
         synchronized (this) {
             reader = idle.pollFirst();
         }
@@ -241,15 +243,15 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
             discard(reader);
             reader = null;
         }
-        reader = reader != null ? reader : new Reader(machine.file(), limits());
-        reader.allow(work);
+        reader = reader != null ? reader : new ReadConnection(machine.file(), limits());
+        reader.setWorkLimit(work);
         synchronized (this) {
             busy.add(reader);
         }
         return reader;
     }
 
-    void giveBack(Reader reader) {
+    void giveBack(ReadConnection reader) {
         synchronized (this) {
             if (!busy.remove(reader)) {
                 return; // it was taken away
@@ -270,7 +272,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
      * snapshots keep the write-ahead log from being reset.
      */
     private void takeAway() {
-        List<Reader> stuck;
+        List<ReadConnection> stuck;
         synchronized (this) {
             boolean wanted = free.hasQueuedThreads();
             busy.stream()
@@ -280,13 +282,13 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
             stuck = busy.stream().filter(reader -> reader.isStuck(TIMEOUT)).toList();
             stuck.forEach(busy::remove);
         }
-        for (Reader reader : stuck) {
+        for (ReadConnection reader : stuck) {
             discard(reader);
             free.release();
         }
     }
 
-    private static void discard(Reader reader) {
+    private static void discard(ReadConnection reader) {
         try {
             reader.close();
         } catch (SQLException ignored) {
@@ -305,7 +307,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
 
     @Override
     public void resume() {
-        files.incrementAndGet();
+        fileReplacements.incrementAndGet();
         free.release(size);
     }
 

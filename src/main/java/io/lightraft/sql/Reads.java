@@ -36,7 +36,7 @@ final class Reads {
     private final ReaderPool readers;
     private final ClusterCommands commands;
     private final Duration work;
-    private final QueryLimit limit;
+    private final SchemaChecks limit;
 
     /**
      * @param work how long a statement may run if its client sets no limit
@@ -46,7 +46,7 @@ final class Reads {
             ReaderPool readers,
             ClusterCommands commands,
             Duration work,
-            QueryLimit limit) {
+            SchemaChecks limit) {
         this.limit = limit;
         this.replicator = replicator;
         this.readers = readers;
@@ -54,9 +54,9 @@ final class Reads {
         this.work = work;
     }
 
-    Call call(Session session, ReadOptions options) {
+    RequestContext call(Session session, ReadOptions options) {
         Duration usual = options.endsWork() ? options.timeout() : work;
-        return new Call(
+        return new RequestContext(
                 session,
                 options,
                 Deadline.in(options.timeout()),
@@ -74,7 +74,7 @@ final class Reads {
     }
 
     /** Runs statements that only read, all in one snapshot. */
-    void read(Call call, Step step, AnswerCounter answers) throws IOException {
+    void read(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         await(call.options(), call.deadline());
         int begin = answers.next();
         readers.read(call, reader -> {
@@ -87,7 +87,8 @@ final class Reads {
         });
     }
 
-    private void read(Session session, Reader reader, ParsedStatement statement, ResultSink sink) throws IOException {
+    private void read(Session session, ReadConnection reader, ParsedStatement statement, ResultSink sink)
+            throws IOException {
         session.set(statement, settingsOfCluster(), false);
         switch (statement.kind()) {
             case REFUSED ->
@@ -95,7 +96,7 @@ final class Reads {
             case NOTHING -> sink.nothing();
             case SETTING -> reader.use(settings(session), sink);
             case READ, LOCAL_READ -> reader.read(statement.forSqlite(settings(session)), sink);
-            default -> sink.failed(SqlErrors.READONLY, Reader.WRITE_REFUSED);
+            default -> sink.failed(SqlErrors.READONLY, ReadConnection.WRITE_REFUSED);
         }
     }
 
@@ -105,7 +106,7 @@ final class Reads {
      *
      * @throws SqlFailure if the statement can't be run
      */
-    List<Column> columns(Call call, ParsedStatement statement) throws IOException {
+    List<Column> columns(RequestContext call, ParsedStatement statement) throws IOException {
         ReaderPool.Use<List<Column>> describe = reader -> {
             try {
                 return reader.columns(statement.statement().sql());
@@ -122,7 +123,7 @@ final class Reads {
     }
 
     /** Checks a statement against this node's schema. Returns it unchanged, or a refused copy with the reason. */
-    ParsedStatement checked(Call call, ParsedStatement statement) throws IOException {
+    ParsedStatement checked(RequestContext call, ParsedStatement statement) throws IOException {
         String complaint = limit.complaint(call.session(), statement);
         // Within a transaction, the leader checks for writes to shadow tables.
         if (complaint == null

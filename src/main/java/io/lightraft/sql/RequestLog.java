@@ -1,6 +1,6 @@
 package io.lightraft.sql;
 
-import io.lightraft.node.api.Durations;
+import io.lightraft.node.api.DurationStats;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.latency.Latencies;
@@ -29,7 +29,7 @@ public final class RequestLog {
     /** The logger for slow requests. It has its own name so that it can be routed separately. */
     private static final Logger log = LoggerFactory.getLogger("io.lightraft.slow");
 
-    private static final int SHOWN_CHARACTERS = 200;
+    private static final int MAX_SHOWN_CHARS = 200;
 
     public enum Purpose {
         READ,
@@ -81,11 +81,11 @@ public final class RequestLog {
     }
 
     interface Request {
-        Outcome run() throws IOException;
+        Outcome perform() throws IOException;
     }
 
     private final long slowNanos;
-    private final Map<Purpose, Map<Outcome, Durations>> durations = new EnumMap<>(Purpose.class);
+    private final Map<Purpose, Map<Outcome, DurationStats>> durations = new EnumMap<>(Purpose.class);
     private final Latencies writes = new Latencies();
     private final SlowStatements slowStatements = new SlowStatements();
 
@@ -95,15 +95,15 @@ public final class RequestLog {
     public RequestLog(Duration slow) {
         slowNanos = slow.isZero() ? Long.MAX_VALUE : slow.toNanos();
         for (Purpose purpose : Purpose.values()) {
-            Map<Outcome, Durations> ofPurpose = new EnumMap<>(Outcome.class);
+            Map<Outcome, DurationStats> ofPurpose = new EnumMap<>(Outcome.class);
             for (Outcome outcome : Outcome.values()) {
-                ofPurpose.put(outcome, new Durations());
+                ofPurpose.put(outcome, new DurationStats());
             }
             durations.put(purpose, ofPurpose);
         }
     }
 
-    public Durations durations(Purpose purpose, Outcome outcome) {
+    public DurationStats durations(Purpose purpose, Outcome outcome) {
         return Objects.requireNonNull(
                 Objects.requireNonNull(durations.get(purpose)).get(outcome));
     }
@@ -128,7 +128,7 @@ public final class RequestLog {
         UserLimits limits = session.limits();
         limits.begin();
         try {
-            outcome = request.run();
+            outcome = request.perform();
         } catch (ReplicaException e) {
             outcome = Outcome.of(e);
             throw e;
@@ -151,15 +151,14 @@ public final class RequestLog {
         String sql = statements.get(0).text().shown();
         String ended = outcome.name().toLowerCase(Locale.ROOT);
         slowStatements.add(sql, statements.size(), nanos, ended, System.currentTimeMillis());
-        String shown =
-                sql.substring(0, Math.min(sql.length(), SHOWN_CHARACTERS)).replaceAll("[\\s\\p{Cntrl}]+", " ");
+        String shown = sql.substring(0, Math.min(sql.length(), MAX_SHOWN_CHARS)).replaceAll("[\\s\\p{Cntrl}]+", " ");
         log.info(
                 "slow: {} ms, {}, for {}: {}{}{}",
                 TimeUnit.NANOSECONDS.toMillis(nanos),
                 ended,
                 session.user(),
                 shown,
-                sql.length() > SHOWN_CHARACTERS ? "…" : "",
+                sql.length() > MAX_SHOWN_CHARS ? "…" : "",
                 statements.size() > 1 ? " (and " + (statements.size() - 1) + " more)" : "");
     }
 }

@@ -28,7 +28,7 @@ public final class Session {
     private long rowsAffected;
     private long totalAffected;
     private @Nullable Settings settings;
-    private boolean keysByDefault;
+    private boolean foreignKeysByDefault;
     private boolean readOnly;
     private UserLimits limits = UserLimits.NONE;
 
@@ -39,7 +39,7 @@ public final class Session {
 
     /** The sizes of the views and tables that the current statements or the open transaction have created. */
     @Nullable
-    RelationSizes made;
+    RelationSizes createdRelations;
 
     /** Lets other threads cancel the running statement; null if none runs. */
     private volatile @Nullable Runnable canceller;
@@ -51,7 +51,7 @@ public final class Session {
     /** Creates a session that begins with the given settings instead of the cluster's. */
     public Session(Settings settings) {
         this.settings = settings;
-        keysByDefault = settings.has(Setting.FOREIGN_KEYS);
+        foreignKeysByDefault = settings.has(Setting.FOREIGN_KEYS);
     }
 
     /** Sets whether the session's user may only read. It works like PRAGMA query_only, but SQL can't change it. */
@@ -130,13 +130,13 @@ public final class Session {
         boolean on = statement.text().on();
         Settings before = settings == null ? ofCluster : settings;
         // Switching foreign keys off and on again only restores the default. It doesn't count as asking for them.
-        keysByDefault &= !(setting == Setting.FOREIGN_KEYS && on && before.has(setting));
+        foreignKeysByDefault &= !(setting == Setting.FOREIGN_KEYS && on && before.has(setting));
         settings = before.with(setting, on);
     }
 
     /** Whether foreign keys are on although the session has not asked for them. */
-    boolean hasKeysByDefault() {
-        return keysByDefault && settings != null && settings.has(Setting.FOREIGN_KEYS);
+    boolean hasForeignKeysByDefault() {
+        return foreignKeysByDefault && settings != null && settings.has(Setting.FOREIGN_KEYS);
     }
 
     /**
@@ -170,7 +170,7 @@ public final class Session {
      *
      * @param newCanceller may be called by any thread; null once nothing runs
      */
-    public void runs(@Nullable Runnable newCanceller) {
+    public void setCanceller(@Nullable Runnable newCanceller) {
         canceller = newCanceller;
     }
 
@@ -219,7 +219,7 @@ public final class Session {
     /**
      * Called when one of the session's transactions has ended. Resets defer_foreign_keys, which lasts only that long.
      */
-    void wrote() {
+    void transactionEnded() {
         Settings own = settings;
         if (own != null && own.has(Setting.DEFER_FOREIGN_KEYS)) {
             settings = own.with(Setting.DEFER_FOREIGN_KEYS, false);

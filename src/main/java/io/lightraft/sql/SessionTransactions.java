@@ -38,7 +38,7 @@ final class SessionTransactions {
     }
 
     /** Runs a statement that begins or ends a transaction, or a savepoint in it. */
-    void control(Call call, Step step, AnswerCounter answers) throws IOException {
+    void control(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
         TransactionControl control = step.statements().get(0).control();
         OpenTransaction open = session.transaction;
@@ -60,7 +60,7 @@ final class SessionTransactions {
         }
     }
 
-    private void outside(Call call, Step step, AnswerCounter answers) throws IOException {
+    private void outside(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
         TransactionControl control = step.statements().get(0).control();
         switch (control.kind()) {
@@ -89,12 +89,12 @@ final class SessionTransactions {
     }
 
     /** Runs statements of the open transaction, up to the first that ends it. The rest get no answer. */
-    void within(Call call, Step step, AnswerCounter answers) throws IOException {
+    void within(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         OpenTransaction open = call.session().transaction;
         if (open == null) {
             throw new IllegalStateException("no transaction is open");
         }
-        if (open.failure == null && readOnly.has(open)) {
+        if (open.failure == null && readOnly.tryRunLocally(open)) {
             open.failure = readOnly.run(call, open, step, answers);
             if (open.failure != null) {
                 readOnly.end(open);
@@ -111,16 +111,16 @@ final class SessionTransactions {
         }
     }
 
-    private void send(Call call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
+    private void send(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
         boolean begins = open.failure != null;
-        TableDrops.Outgoing outgoing = drops.toTransaction(session, step.statements());
+        TableDrops.OutgoingStatements outgoing = drops.toTransaction(session, step.statements());
         TransactionReply reply;
-        session.runs(open.client::close);
+        session.setCanceller(open.client::close);
         try {
             reply = open.client.run(outgoing.statements(), step.mode() != Mode.EACH, call.deadline(), call.work());
         } finally {
-            session.runs(null);
+            session.setCanceller(null);
         }
         List<StatementResult> results = outgoing.answers(reply.results());
         for (int i = 0; i < results.size(); i++) {
@@ -153,11 +153,11 @@ final class SessionTransactions {
         }
     }
 
-    private void commit(Call call, OpenTransaction open, AnswerCounter answers) throws IOException {
+    private void commit(RequestContext call, OpenTransaction open, AnswerCounter answers) throws IOException {
         Session session = call.session();
         IdempotencyKey key = session.takeKey();
         session.transaction = null;
-        session.wrote();
+        session.transactionEnded();
         readOnly.end(open);
         answer(open.client.commit(key, call.deadline(), call.work()), answers);
     }
@@ -195,17 +195,17 @@ final class SessionTransactions {
      * Runs statements as one transaction on the leader, as if they were typed between BEGIN and COMMIT. If that
      * transaction is lost, the caller gets {@link ReplicaException.Busy}: nothing was done.
      */
-    List<StatementResult> runWhole(Call call, Step step) {
+    List<StatementResult> runWhole(RequestContext call, Step step) {
         Session session = call.session();
         Mode mode = step.mode();
         IdempotencyKey key = step.key();
         List<Statement> statements = new ArrayList<>(List.of(Statement.of("BEGIN IMMEDIATE")));
-        TableDrops.Outgoing outgoing = key == null
+        TableDrops.OutgoingStatements outgoing = key == null
                 ? drops.toTransaction(session, step.statements())
                 : drops.toKeptTransaction(session, step.statements());
         statements.addAll(outgoing.statements());
         ClientTransaction transaction = client.open(session.values());
-        session.runs(transaction::close);
+        session.setCanceller(transaction::close);
         try {
             TransactionReply reply = transaction.run(statements, mode != Mode.EACH, key, call.deadline(), call.work());
             List<StatementResult> results = reply.results();
@@ -233,7 +233,7 @@ final class SessionTransactions {
             }
             return refusal == null ? results : Collections.nCopies(results.size(), refusal);
         } finally {
-            session.runs(null);
+            session.setCanceller(null);
             transaction.close();
         }
     }
@@ -243,7 +243,7 @@ final class SessionTransactions {
         OpenTransaction open = session.transaction;
         if (open != null) {
             session.transaction = null;
-            session.wrote();
+            session.transactionEnded();
             readOnly.end(open);
             open.client.close();
         }

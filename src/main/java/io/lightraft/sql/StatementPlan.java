@@ -37,7 +37,7 @@ final class StatementPlan {
 
     private static final int MAX_TOGETHER = 1_000;
 
-    enum How {
+    enum StepKind {
         ENTRY,
         SNAPSHOT,
         TRANSACTION,
@@ -51,13 +51,13 @@ final class StatementPlan {
      * @param key identifies the write if it is sent again; null for none
      */
     record Step(
-            How how,
+            StepKind kind,
             Mode mode,
             List<ParsedStatement> statements,
             @Nullable IdempotencyKey key) {
 
-        Step(How how, Mode mode, List<ParsedStatement> statements) {
-            this(how, mode, statements, null);
+        Step(StepKind kind, Mode mode, List<ParsedStatement> statements) {
+            this(kind, mode, statements, null);
         }
 
         /** Whether the step is a whole transaction, from BEGIN to COMMIT. */
@@ -67,7 +67,7 @@ final class StatementPlan {
 
         /** Returns a step for a range of these statements, to be run the same way. */
         Step part(int begin, int end) {
-            return new Step(how, mode, statements.subList(begin, end), key);
+            return new Step(kind, mode, statements.subList(begin, end), key);
         }
     }
 
@@ -93,10 +93,10 @@ final class StatementPlan {
     private final BitSet strings;
 
     /** How all statements run, if that is known from the start. Settings before a write still run alone. */
-    private @Nullable How whole;
+    private @Nullable StepKind singleStep;
 
     /** Whether the plan has the client's whole request, so that no related statements can follow. */
-    private boolean comesWhole;
+    private boolean completeRequest;
 
     private Mode mode = Mode.EACH;
     private @Nullable IdempotencyKey key;
@@ -130,7 +130,7 @@ final class StatementPlan {
     /** Plans statements that are all read in one snapshot. */
     static StatementPlan ofQuery(List<List<ParsedStatement>> strings) {
         StatementPlan plan = new StatementPlan(strings);
-        plan.whole = How.SNAPSHOT;
+        plan.singleStep = StepKind.SNAPSHOT;
         return plan;
     }
 
@@ -158,7 +158,7 @@ final class StatementPlan {
                 throw new ReplicaException.Rejected("with an idempotency key, a string of several statements has to be"
                         + " the only one. Nothing was done; send it with ?transaction, or by itself.");
             }
-            plan.whole = How.ENTRY;
+            plan.singleStep = StepKind.ENTRY;
             plan.mode = atomic ? Mode.ATOMIC : script ? Mode.UNTIL_FAILURE : Mode.EACH;
             plan.key = key;
             List<ParsedStatement> checked = checked(plan.statements, now);
@@ -167,7 +167,7 @@ final class StatementPlan {
                         "with an idempotency key, a request can't have EXPLAIN, nor what else"
                                 + " each node answers in its own way. Nothing was done; send that by itself.");
             }
-            refused = misfit(checked, atomic);
+            refused = firstRefused(checked, atomic);
             if (!atomic && refused != null) {
                 throw new ReplicaException.Rejected(refused.text().refusal());
             }
@@ -178,8 +178,8 @@ final class StatementPlan {
                     && checked(plan.statements, now).stream()
                             .dropWhile(statement -> statement.kind() == Kind.SETTING)
                             .allMatch(ParsedStatement::fitsEntry);
-            plan.whole = fits ? How.ENTRY : null;
-            plan.comesWhole = true;
+            plan.singleStep = fits ? StepKind.ENTRY : null;
+            plan.completeRequest = true;
             plan.joinTransactions();
         }
         return refused == null ? plan : ofString(List.of(refused));
@@ -194,7 +194,7 @@ final class StatementPlan {
     }
 
     /** Returns the first statement that keeps the request from being one write, as a refused one; null if none does. */
-    private static @Nullable ParsedStatement misfit(List<ParsedStatement> statements, boolean atomic) {
+    private static @Nullable ParsedStatement firstRefused(List<ParsedStatement> statements, boolean atomic) {
         boolean queryOnly = false;
         for (ParsedStatement statement : statements) {
             Kind kind = statement.kind();
@@ -240,8 +240,8 @@ final class StatementPlan {
     }
 
     /** Whether the whole plan is meant to run as one write or in one snapshot, rather than string by string. */
-    boolean isWhole() {
-        return whole != null;
+    boolean isSingleStep() {
+        return singleStep != null;
     }
 
     /** Whether the statement is the only one in its string. */
@@ -290,25 +290,26 @@ final class StatementPlan {
      * @param at how many statements have been answered
      */
     Step next(int at, Situation now) throws IOException {
-        if (whole == How.SNAPSHOT) {
-            return new Step(whole, mode, checked(statements, now));
+        if (singleStep == StepKind.SNAPSHOT) {
+            return new Step(singleStep, mode, checked(statements, now));
         }
         if (now.isInTransaction()) {
             return neighbours(at, now);
         }
-        if (whole == How.ENTRY && now.mayWrite() && !isSetting(at)) {
+        if (singleStep == StepKind.ENTRY && now.mayWrite() && !isSetting(at)) {
             int end = at + 1;
             while (end < size() && (mode == Mode.ATOMIC || !isSetting(end))) {
                 end++;
             }
-            return new Step(whole, mode, statements.subList(at, end), key == null ? null : key.numbered(writes++));
+            return new Step(singleStep, mode, statements.subList(at, end), key == null ? null : key.numbered(writes++));
         }
         List<ParsedStatement> line = statements.subList(at, endOfLine(at));
         if (now.mayWrite()
                 && !strings.get(at)
                 && line.stream().anyMatch(statement -> statement.kind() == Kind.TEMPORARY)
                 && checked(line, now).stream().allMatch(ParsedStatement::fitsEntry)) {
-            return new Step(How.ENTRY, Mode.UNTIL_FAILURE, line); // its temporary objects last as long as the entry
+            return new Step(
+                    StepKind.ENTRY, Mode.UNTIL_FAILURE, line); // its temporary objects last as long as the entry
         }
         Step together = statements.get(at).kind() == Kind.TEMPORARY
                 ? withTemporary(at, now)
@@ -339,7 +340,7 @@ final class StatementPlan {
         return now.mayWrite()
                         && end > (single ? at + 1 : at)
                         && checked(together, now).stream().allMatch(ParsedStatement::fitsEntry)
-                ? new Step(How.ENTRY, single ? Mode.EACH : Mode.UNTIL_FAILURE, together)
+                ? new Step(StepKind.ENTRY, single ? Mode.EACH : Mode.UNTIL_FAILURE, together)
                 : null;
     }
 
@@ -349,7 +350,7 @@ final class StatementPlan {
      */
     private int endOfSingles(int at) {
         int end = at;
-        while (comesWhole && end < size() && isString(end)) {
+        while (completeRequest && end < size() && isString(end)) {
             end++;
         }
         return end;
@@ -361,7 +362,7 @@ final class StatementPlan {
         for (int i = 1; i < line.size() && (reads || fits); i++) {
             ParsedStatement statement = now.checked(line.get(i));
             if (statement.control().kind() == TransactionControl.Kind.COMMIT && i > 1) {
-                return new Step(reads ? How.SNAPSHOT : How.ENTRY, Mode.ATOMIC, line.subList(0, i + 1));
+                return new Step(reads ? StepKind.SNAPSHOT : StepKind.ENTRY, Mode.ATOMIC, line.subList(0, i + 1));
             }
             reads &= statement.onlyReads();
             fits &= statement.fitsEntry();
@@ -375,7 +376,7 @@ final class StatementPlan {
      */
     private Step neighbours(int at, Situation now) throws IOException {
         ParsedStatement first = now.checked(statements.get(at));
-        Step alone = new Step(How.ALONE, Mode.EACH, List.of(first));
+        Step alone = new Step(StepKind.ALONE, Mode.EACH, List.of(first));
         if (!goesWithOthers(first, now)) {
             return alone;
         }
@@ -396,7 +397,7 @@ final class StatementPlan {
             return alone;
         }
         return new Step(
-                now.isInTransaction() ? How.TRANSACTION : How.ENTRY,
+                now.isInTransaction() ? StepKind.TRANSACTION : StepKind.ENTRY,
                 sameLine && end > at + 1 ? Mode.UNTIL_FAILURE : Mode.EACH,
                 statements.subList(at, end));
     }

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  */
 final class TableDrops {
 
-    private static final Statement ALONE = Statement.of("PRAGMA foreign_keys = 0");
+    private static final Statement FOREIGN_KEYS_OFF = Statement.of("PRAGMA foreign_keys = 0");
     /** Takes the write lock first. Otherwise the PRAGMA would take the snapshot before the transaction may write. */
     private static final Statement BEGIN = Statement.of("BEGIN IMMEDIATE");
 
@@ -44,7 +44,7 @@ final class TableDrops {
      * @param logged how many of the added statements, the last ones, get into the log
      * @param at the index of the first added statement
      */
-    record Outgoing(List<Statement> statements, SessionValues values, int at, int added, int logged) {
+    record OutgoingStatements(List<Statement> statements, SessionValues values, int at, int added, int logged) {
 
         /**
          * Returns the results of the client's own statements, without those of the added ones. If the results end with
@@ -70,36 +70,36 @@ final class TableDrops {
     }
 
     /** Whether a statement is a DROP TABLE that must ignore foreign keys. Outside a transaction it is sent alone. */
-    boolean isSpecial(Session session, ParsedStatement statement) {
-        return session.hasKeysByDefault()
+    boolean ignoresForeignKeys(Session session, ParsedStatement statement) {
+        return session.hasForeignKeysByDefault()
                 && statement.dropsTable()
                 && !ofCluster.get().has(Setting.FOREIGN_KEYS);
     }
 
-    Outgoing toLog(Session session, List<ParsedStatement> parsed) {
-        if (parsed.size() == 1 && isSpecial(session, parsed.get(0))) {
+    OutgoingStatements toLog(Session session, List<ParsedStatement> parsed) {
+        if (parsed.size() == 1 && ignoresForeignKeys(session, parsed.get(0))) {
             SessionValues values = session.values();
             Settings off = session.settings(Settings.NONE).with(Setting.FOREIGN_KEYS, false);
-            return new Outgoing(
+            return new OutgoingStatements(
                     List.of(parsed.get(0).statement()),
                     new SessionValues(values.rowid(), values.changes(), off),
                     0,
                     0,
                     0);
         }
-        return outgoing(session, parsed, ParsedStatement::forEntry, List.of(ALONE));
+        return outgoing(session, parsed, ParsedStatement::forEntry, List.of(FOREIGN_KEYS_OFF));
     }
 
-    Outgoing toTransaction(Session session, List<ParsedStatement> parsed) {
-        return outgoing(session, parsed, ParsedStatement::forSqlite, List.of(BEGIN, ALONE));
+    OutgoingStatements toTransaction(Session session, List<ParsedStatement> parsed) {
+        return outgoing(session, parsed, ParsedStatement::forSqlite, List.of(BEGIN, FOREIGN_KEYS_OFF));
     }
 
     /** Like {@link #toTransaction}, but for a transaction whose results are all kept in the log. */
-    Outgoing toKeptTransaction(Session session, List<ParsedStatement> parsed) {
-        return outgoing(session, parsed, ParsedStatement::forEntry, List.of(BEGIN, ALONE));
+    OutgoingStatements toKeptTransaction(Session session, List<ParsedStatement> parsed) {
+        return outgoing(session, parsed, ParsedStatement::forEntry, List.of(BEGIN, FOREIGN_KEYS_OFF));
     }
 
-    private Outgoing outgoing(
+    private OutgoingStatements outgoing(
             Session session,
             List<ParsedStatement> parsed,
             BiFunction<ParsedStatement, Settings, Statement> statement,
@@ -109,7 +109,7 @@ final class TableDrops {
         int added = 0;
         Settings settings = session.settings(ofCluster.get());
         for (ParsedStatement each : parsed) {
-            if (added == 0 && isSpecial(session, each)) {
+            if (added == 0 && ignoresForeignKeys(session, each)) {
                 at = statements.size();
                 added = beforeDrop.size();
                 statements.addAll(beforeDrop);
@@ -120,6 +120,6 @@ final class TableDrops {
             }
             statements.add(statement.apply(each, settings));
         }
-        return new Outgoing(statements, session.values(), at, added, Math.min(added, 1));
+        return new OutgoingStatements(statements, session.values(), at, added, Math.min(added, 1));
     }
 }

@@ -28,7 +28,7 @@ final class Writes {
     private final ReaderPool readers;
     private final SessionTransactions transactions;
     private final TableDrops drops;
-    private final QueryLimit limit;
+    private final SchemaChecks limit;
 
     Writes(
             ClusterCommands commands,
@@ -36,7 +36,7 @@ final class Writes {
             ReaderPool readers,
             SessionTransactions transactions,
             TableDrops drops,
-            QueryLimit limit) {
+            SchemaChecks limit) {
         this.commands = commands;
         this.replicator = replicator;
         this.readers = readers;
@@ -48,7 +48,7 @@ final class Writes {
     /**
      * @throws KeyReusedException if the key was used before with other statements; nothing was done
      */
-    void write(Call call, Step step, AnswerCounter answers) throws IOException {
+    void write(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         List<StatementResult> results = results(call, step);
         boolean again = undidAll(results)
                 && step.mode() != Mode.ATOMIC
@@ -68,11 +68,11 @@ final class Writes {
             }
             next = answers.next() - begin;
         } while (next < results.size() && (step.mode() != Mode.UNTIL_FAILURE || !answers.lastFailed()));
-        call.session().wrote();
+        call.session().transactionEnded();
     }
 
     /** Returns one result per statement that ran. If one failure undid them all, each result is that same object. */
-    private List<StatementResult> results(Call call, Step step) throws IOException {
+    private List<StatementResult> results(RequestContext call, Step step) throws IOException {
         List<StatementResult> results = entryOrTransaction(call, step);
         int code = results.size() == 1 && results.get(0) instanceof Failed failed ? failed.code() : 0;
         if (code == IdempotencyStore.REUSED) {
@@ -83,7 +83,7 @@ final class Writes {
                 : results;
     }
 
-    private List<StatementResult> entryOrTransaction(Call call, Step step) throws IOException {
+    private List<StatementResult> entryOrTransaction(RequestContext call, Step step) throws IOException {
         boolean fits = true;
         boolean heavy = false;
         for (ParsedStatement statement : step.statements()) {
@@ -93,7 +93,7 @@ final class Writes {
         if (!fits || heavy) {
             return transaction(call, step);
         }
-        TableDrops.Outgoing outgoing = drops.toLog(call.session(), step.statements());
+        TableDrops.OutgoingStatements outgoing = drops.toLog(call.session(), step.statements());
         List<StatementResult> results = commands.propose(
                 new Command.Write(outgoing.statements(), step.mode(), outgoing.values(), step.key()), call.deadline());
         return results.size() == 1 && results.get(0) instanceof Failed failed && failed.code() == SqlErrors.TOO_HEAVY
@@ -102,14 +102,15 @@ final class Writes {
     }
 
     /** Runs the statements on the leader first, unless a request with the same key came before. */
-    private List<StatementResult> transaction(Call call, Step step) throws IOException {
+    private List<StatementResult> transaction(RequestContext call, Step step) throws IOException {
         IdempotencyKey key = step.key();
         List<StatementResult> known = key == null ? null : known(call, step, key);
         return known == null ? transactions.runWhole(call, step) : known;
     }
 
     /** The results of an earlier write with that key, null if there was none. */
-    private @Nullable List<StatementResult> known(Call call, Step step, IdempotencyKey key) throws IOException {
+    private @Nullable List<StatementResult> known(RequestContext call, Step step, IdempotencyKey key)
+            throws IOException {
         Reads.await(replicator.readIndex(call.deadline().remaining()), call.deadline());
         return readers.read(call, reader -> Optional.ofNullable(IdempotencyStore.find(reader.connection, key)))
                 .map(drops.toTransaction(call.session(), step.statements())::answersOfLog)

@@ -294,7 +294,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
      */
     public List<Entry> read(long low, long high, long maxBytes) throws IOException {
         List<Entry> inMemory = memory.find(low, high, maxBytes).entries();
-        LogMemory.FrameLocation place = memory.place(low);
+        LogMemory.FrameLocation place = memory.locate(low);
         if (!inMemory.isEmpty() || place == null) {
             return inMemory;
         }

@@ -85,7 +85,7 @@ final class EntryLoader {
     }
 
     private void load(long from) throws IOException {
-        LogMemory.FrameLocation place = memory.place(from);
+        LogMemory.FrameLocation place = memory.locate(from);
         if (place != null) {
             memory.loaded(read(from, place, Long.MAX_VALUE, loadBytes), place.epoch());
         }
@@ -96,14 +96,14 @@ final class EntryLoader {
      *
      * @param first the location of the first entry
      * @param high the exclusive end
-     * @param mostBytes roughly how many bytes to read; at least one entry is read
+     * @param maxBytes roughly how many bytes to read; at least one entry is read
      */
-    List<Entry> read(long from, LogMemory.FrameLocation first, long high, long mostBytes) throws IOException {
+    List<Entry> read(long from, LogMemory.FrameLocation first, long high, long maxBytes) throws IOException {
         LogMemory.FrameLocation place = first;
         long epoch = place.epoch();
         // Stop where the cache begins right now: the reader may not see frames that are written from now on.
         long limit = Math.min(high, place.cachedFrom());
-        Collector collector = new Collector(from, mostBytes);
+        Collector collector = new Collector(from, maxBytes);
         SegmentReader reader = null;
         Segment segment = null;
         while (place != null && place.epoch() == epoch && collector.wantsMore(limit)) {
@@ -113,7 +113,7 @@ final class EntryLoader {
             }
             collector.end = Math.min(high, place.end());
             readFrame(segment, reader, Segment.offsetOf(place.location()), collector);
-            place = memory.place(collector.next());
+            place = memory.locate(collector.next());
         }
         return List.copyOf(collector.entries);
     }
@@ -139,18 +139,18 @@ final class EntryLoader {
     private static final class Collector implements FrameItems.Reader {
 
         private final long first;
-        private final long mostBytes;
+        private final long maxBytes;
         private final List<Entry> entries = new ArrayList<>();
         private long bytes;
         private long end;
 
-        Collector(long first, long mostBytes) {
+        Collector(long first, long maxBytes) {
             this.first = first;
-            this.mostBytes = mostBytes;
+            this.maxBytes = maxBytes;
         }
 
         boolean wantsMore(long limit) {
-            return bytes < mostBytes && next() < limit;
+            return bytes < maxBytes && next() < limit;
         }
 
         long next() {
@@ -163,7 +163,7 @@ final class EntryLoader {
                 bytes -= EntryCache.sizeOf(entries.remove(entries.size() - 1));
             }
             boolean wanted = entry.index() == next() && entry.index() < end;
-            if (wanted && (entries.isEmpty() || bytes < mostBytes)) {
+            if (wanted && (entries.isEmpty() || bytes < maxBytes)) {
                 entries.add(entry);
                 bytes += EntryCache.sizeOf(entry);
             }

@@ -213,7 +213,7 @@ final class LogMemory {
     record FrameLocation(long location, long end, long cachedFrom, long epoch) {}
 
     /** Returns where to load an entry from, or null if it is in the cache or compacted. */
-    synchronized @Nullable FrameLocation place(long index) {
+    synchronized @Nullable FrameLocation locate(long index) {
         long cached = cache.firstOr(lastIndex + 1);
         if (index <= compacted.index() || index >= cached) {
             return null;

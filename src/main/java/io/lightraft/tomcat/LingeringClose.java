@@ -16,7 +16,7 @@ final class LingeringClose {
     /** The first wait, for data that is on its way. */
     private static final int FIRST_MILLIS = 50;
 
-    private static final int SILENCE_MILLIS = 2_000;
+    private static final int READ_TIMEOUT_MILLIS = 2_000;
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int CHUNK_BYTES = 16 << 10;
 
@@ -39,7 +39,7 @@ final class LingeringClose {
         int count;
         do {
             count = channel.read(waste.clear());
-            waitMillis = count > 0 ? SILENCE_MILLIS : waitMillis;
+            waitMillis = count > 0 ? READ_TIMEOUT_MILLIS : waitMillis;
         } while (System.nanoTime() - start < MAX_NANOS
                 && mayWait.getAsBoolean()
                 && (count > 0 || count == 0 && selector.await(channel, waitMillis)));

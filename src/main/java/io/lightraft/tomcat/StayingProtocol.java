@@ -25,7 +25,7 @@ import org.apache.tomcat.util.threads.ThreadPoolExecutor;
 public final class StayingProtocol extends Http11NioProtocol {
 
     private static final int DEFAULT_STAY_MILLIS = 20;
-    private static final int IDLE_SECONDS = 60;
+    private static final int IDLE_TIMEOUT_SECONDS = 60;
 
     /**
      * The stack size of worker threads. Requests run SQL, and SQLite needs more than Java's default. The space is only
@@ -77,7 +77,7 @@ public final class StayingProtocol extends Http11NioProtocol {
             AtomicInteger number = new AtomicInteger();
             TaskQueue queue = new TaskQueue();
             ThreadPoolExecutor workers = new ThreadPoolExecutor(
-                    getMinSpareThreads(), getMaxThreads(), IDLE_SECONDS, TimeUnit.SECONDS, queue, task -> {
+                    getMinSpareThreads(), getMaxThreads(), IDLE_TIMEOUT_SECONDS, TimeUnit.SECONDS, queue, task -> {
                         Thread thread = new TaskThread(
                                 null, task, getName() + "-exec-" + number.incrementAndGet(), STACK_BYTES);
                         thread.setDaemon(getDaemon());

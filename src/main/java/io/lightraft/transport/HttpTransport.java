@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class HttpTransport implements Transport {
 
     private static final Logger log = LoggerFactory.getLogger(HttpTransport.class);
-    private static final long CLOSE_MILLIS = 900;
+    private static final long CLOSE_TIMEOUT_MILLIS = 900;
 
     private final TransportConfig config;
     private final @Nullable Tls tls;
@@ -205,7 +205,7 @@ public final class HttpTransport implements Transport {
             links = Map.of();
         }
         last.values().forEach(PeerLink::close);
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_TIMEOUT_MILLIS);
         try {
             for (PeerLink link : last.values()) {
                 link.join(deadline);
@@ -253,7 +253,7 @@ public final class HttpTransport implements Transport {
         }
         try {
             config.lineage().check(lineage, from);
-            otherClusters.joined(from);
+            otherClusters.calledFromOwnCluster(from);
         } catch (PeerRefusedException e) {
             otherClusters.called(from);
             throw e;
@@ -320,7 +320,7 @@ public final class HttpTransport implements Transport {
     }
 
     /** Answers a request with an error's status and reason. {@code sendError} would add Tomcat's error page. */
-    static void answer(HttpServletResponse response, PeerRefusedException end) {
+    static void refuse(HttpServletResponse response, PeerRefusedException end) {
         try {
             response.setStatus(end.status());
             response.setContentType("text/plain;charset=UTF-8");

@@ -20,7 +20,7 @@ final class PeerCallClient {
 
     private static final MediaType JSON = MediaType.get("application/json");
     private static final int MAX_REASON_BYTES = 500;
-    private static final int KEPT_CONNECTIONS = 32;
+    private static final int MAX_IDLE_CONNECTIONS = 32;
 
     private final TransportConfig config;
     private final OkHttpClient client;
@@ -31,7 +31,7 @@ final class PeerCallClient {
     PeerCallClient(TransportConfig config, OkHttpClient streams) {
         this.config = config;
         this.client = streams.newBuilder()
-                .connectionPool(new ConnectionPool(KEPT_CONNECTIONS, 30, TimeUnit.SECONDS))
+                .connectionPool(new ConnectionPool(MAX_IDLE_CONNECTIONS, 30, TimeUnit.SECONDS))
                 .build();
     }
 

@@ -63,7 +63,7 @@ public final class PeerCallServlet extends HttpServlet {
                     .asked();
         } catch (PeerRefusedException e) {
             log.debug("Refusing a question from {}: {}", request.getRemoteAddr(), e.reason());
-            HttpTransport.answer(response, e);
+            HttpTransport.refuse(response, e);
             return;
         } catch (IllegalArgumentException malformed) {
             response.setStatus(HttpServletResponse.SC_BAD_REQUEST);

@@ -31,7 +31,7 @@ public final class RaftSnapshotServlet extends HttpServlet {
     private static final int MAX_PART_BYTES = 8 << 20;
 
     /** Disk space that is left free for the log and the database, which matter more than a snapshot. */
-    private static final long SPARE_BYTES = 4 << 20;
+    private static final long MIN_FREE_DISK_BYTES = 4 << 20;
 
     private final transient HttpTransport transport;
     private final transient SnapshotReceiver receiver;
@@ -73,7 +73,7 @@ public final class RaftSnapshotServlet extends HttpServlet {
                 log.warn("Refusing a snapshot from {}: {}", request.getRemoteAddr(), e.reason());
             }
             lastRefusal = e.reason();
-            HttpTransport.answer(response, e);
+            HttpTransport.refuse(response, e);
         } finally {
             MDC.remove("node");
         }
@@ -134,7 +134,7 @@ public final class RaftSnapshotServlet extends HttpServlet {
 
     private static void checkDiskSpace(Path staged, long bytes) throws IOException, PeerRefusedException {
         Path directory = staged.toAbsolutePath().getParent();
-        long room = Files.getFileStore(directory).getUsableSpace() - SPARE_BYTES;
+        long room = Files.getFileStore(directory).getUsableSpace() - MIN_FREE_DISK_BYTES;
         if (bytes > room) {
             throw new PeerRefusedException(
                     507, "a snapshot of " + (bytes >> 20) + " MiB has no room in " + directory + ": make room there");

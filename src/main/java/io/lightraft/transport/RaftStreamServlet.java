@@ -51,13 +51,13 @@ public final class RaftStreamServlet extends HttpServlet {
             try {
                 PeerRefusedException end = read(stream, request);
                 endedByPeer = end == ENDED;
-                HttpTransport.answer(response, end);
+                HttpTransport.refuse(response, end);
             } finally {
                 transport.ended(stream, endedByPeer);
             }
         } catch (PeerRefusedException e) {
             logRefusal(request, e);
-            HttpTransport.answer(response, e);
+            HttpTransport.refuse(response, e);
         } catch (RuntimeException e) {
             log.error("A stream from {} failed", request.getRemoteAddr(), e);
         } finally {

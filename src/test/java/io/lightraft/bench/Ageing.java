@@ -36,7 +36,7 @@ final class Ageing {
                 "| minute | writes/s | reads/s | MB resident, all nodes | MB of logs |\n|---|---|---|---|---|");
         List<Long> writesByMinute = new ArrayList<>();
         for (int minute = 0; minute <= minutes; minute++) {
-            Load.run(CLIENTS, 0, 60, client -> new Mixed(cluster.address(client % MeasuredCluster.NODES)));
+            Load.run(CLIENTS, 0, 60, client -> new MixedLoad(cluster.address(client % MeasuredCluster.NODES)));
             writesByMinute.add(writes.sum());
             System.out.printf(
                     Locale.ROOT,
@@ -62,12 +62,12 @@ final class Ageing {
     }
 
     /** As many reads as writes. */
-    private final class Mixed implements Client {
+    private final class MixedLoad implements Client {
 
         private final HttpConnection connection;
         private long row;
 
-        Mixed(String address) throws IOException {
+        MixedLoad(String address) throws IOException {
             connection = new HttpConnection(address);
         }
 

@@ -1,6 +1,6 @@
 package io.lightraft.bench;
 
-import io.lightraft.bench.ThreadTimes.Used;
+import io.lightraft.bench.ThreadTimes.Usage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -62,18 +62,18 @@ final class CpuBudget {
         add("follower, " + clients, ThreadTimes.of(cluster.pid(follower)).since(followerBefore), writes);
     }
 
-    private void add(String node, List<Used> threads, double writes) {
+    private void add(String node, List<Usage> threads, double writes) {
         head.append(" ").append(node).append(node.endsWith(" 1") ? " client |" : " clients |");
         GROUPS.forEach((group, names) -> {
-            List<Used> its = threads.stream()
+            List<Usage> its = threads.stream()
                     .filter(used -> used.thread().matches(names))
                     .toList();
             rows.computeIfAbsent(group, key -> new StringBuilder())
                     .append(String.format(
                             Locale.ROOT,
                             " %.0f (%.1f) |",
-                            its.stream().mapToDouble(Used::cpuMicros).sum() / writes,
-                            its.stream().mapToLong(Used::switches).sum() / writes));
+                            its.stream().mapToDouble(Usage::cpuMicros).sum() / writes,
+                            its.stream().mapToLong(Usage::switches).sum() / writes));
         });
     }
 }

@@ -10,7 +10,7 @@ import io.lightraft.backup.place.api.PlaceSettings;
 import io.lightraft.backup.save.CopyUpload;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
-import io.lightraft.node.api.state.StateMachine.AppliedEntry;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.sql.command.Command;
@@ -54,7 +54,7 @@ public final class DayOfWrites {
         try (Place place = Places.open(new PlaceSettings(folder.toString(), null, null, null));
                 SqliteStateMachine state =
                         SqliteStateMachine.open(scratch.resolve("state.sqlite"), ClusterLimits.DEFAULT)) {
-            state.bootstrap(new AppliedEntry(1, 1, ConfState.ofVoters(List.of(1L))));
+            state.bootstrap(new AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L))));
             Entry create = entry(
                     2, beginning, Statement.of("CREATE TABLE visits(id INTEGER PRIMARY KEY, page TEXT, seen INTEGER)"));
             state.apply(List.of(CommittedEntry.of(create, false)));

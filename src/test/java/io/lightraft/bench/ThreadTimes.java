@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** What the threads of a process have used so far, by their ids. Linux tells. */
-record ThreadTimes(Map<String, Used> threads) {
+record ThreadTimes(Map<String, Usage> threads) {
 
     /** @param switches from this thread to another, whoever wanted it */
-    record Used(String thread, double cpuMicros, long switches) {
+    record Usage(String thread, double cpuMicros, long switches) {
 
-        Used since(Used before) {
-            return new Used(thread, cpuMicros - before.cpuMicros, switches - before.switches);
+        Usage since(Usage before) {
+            return new Usage(thread, cpuMicros - before.cpuMicros, switches - before.switches);
         }
     }
 
@@ -25,7 +25,7 @@ record ThreadTimes(Map<String, Used> threads) {
     }
 
     static ThreadTimes of(long pid) throws IOException {
-        Map<String, Used> threads = new HashMap<>();
+        Map<String, Usage> threads = new HashMap<>();
         try (Stream<Path> tasks = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
             for (Path task : tasks.toList()) {
                 try {
@@ -38,18 +38,18 @@ record ThreadTimes(Map<String, Used> threads) {
         return new ThreadTimes(threads);
     }
 
-    private static Used used(Path task) throws IOException {
+    private static Usage used(Path task) throws IOException {
         double cpuNanos =
                 Double.parseDouble(Files.readString(task.resolve("schedstat")).split(" ")[0]);
         long switches = Files.readAllLines(task.resolve("status")).stream()
                 .filter(line -> line.contains("ctxt_switches"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .sum();
-        return new Used(Files.readString(task.resolve("comm")).trim(), cpuNanos / 1000, switches);
+        return new Usage(Files.readString(task.resolve("comm")).trim(), cpuNanos / 1000, switches);
     }
 
     /** What was used by threads that are still there. */
-    List<Used> since(ThreadTimes before) {
+    List<Usage> since(ThreadTimes before) {
         return threads.entrySet().stream()
                 .map(thread -> before.threads.containsKey(thread.getKey())
                         ? thread.getValue().since(before.threads.get(thread.getKey()))

@@ -116,7 +116,7 @@ class EveryDoorTests {
             doors.put("a cursor", new Cursor());
             for (String begin : List.of("SELECT 1", "BEGIN")) {
                 doors.put("Hrana behind " + begin, new Hrana(begin));
-                doors.put("nc behind " + begin, new Typed(begin));
+                doors.put("nc behind " + begin, new NcInput(begin));
             }
             for (Map.Entry<String, Door> door : doors.entrySet()) {
                 cluster.http(node).load("SELECT 'an empty database'".getBytes(UTF_8));
@@ -255,12 +255,12 @@ class EveryDoorTests {
         }
     }
 
-    private final class Typed implements Door {
+    private final class NcInput implements Door {
 
         private final String begin;
         private @Nullable NcClient client;
 
-        Typed(String begin) {
+        NcInput(String begin) {
             this.begin = begin;
         }
 

@@ -72,13 +72,14 @@ class ConfigFileTests {
 
     @Test
     void foreignKeysAreOffUnlessSwitchedOnAsInSqlite() {
-        assertThat(parse(CLUSTER + NODE_0 + DRIVER).seed().foreignKeys()).isFalse();
+        assertThat(parse(CLUSTER + NODE_0 + DRIVER).initialLimits().foreignKeys())
+                .isFalse();
         assertThat(parse(CLUSTER + NODE_0 + DRIVER + "foreignKeys = true\n")
-                        .seed()
+                        .initialLimits()
                         .foreignKeys())
                 .isTrue();
         assertThat(parse(CLUSTER + NODE_0 + DRIVER + "foreignKeys = false\n")
-                        .seed()
+                        .initialLimits()
                         .foreignKeys())
                 .isFalse();
         assertThat(refused(CLUSTER + NODE_0 + DRIVER + "foreignKeys = \"off\"\n"))

@@ -82,7 +82,7 @@ class RecoverCrashTests {
             outcomes.add(outcome);
             try (DurableLog log = node().openLog();
                     SqliteStateMachine state = state()) {
-                StateMachine.AppliedEntry applied = state.applied();
+                StateMachine.AppliedPosition applied = state.applied();
                 if (outcome.equals("old")) {
                     assertThat(told).contains("voters 0, 1, 2", "term 6, index 50");
                     assertThat(applied.confState()).as("step %s", step).isEqualTo(THREE);
@@ -113,7 +113,7 @@ class RecoverCrashTests {
             }
         }
         try (SqliteStateMachine state = state()) {
-            state.bootstrap(new StateMachine.AppliedEntry(1, 1, THREE));
+            state.bootstrap(new StateMachine.AppliedPosition(1, 1, THREE));
         }
         try (DurableLog log = node().openLog()) {
             log.installSnapshot(new SnapshotMetadata(THREE, 1, 1));

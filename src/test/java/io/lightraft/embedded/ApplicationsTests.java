@@ -112,8 +112,8 @@ class ApplicationsTests {
     void aLockOfLiquibaseThatAKilledInstanceHeldIsFreed() {
         try (EmbeddedNode node = new EmbeddedNode(LightraftProperties.in(directory), failure -> {})) {
             node.start();
-            SchemaChangesInTurn changes =
-                    new SchemaChangesInTurn(new DefaultListableBeanFactory(), new StandardEnvironment());
+            SchemaChangeLock changes =
+                    new SchemaChangeLock(new DefaultListableBeanFactory(), new StandardEnvironment());
             changes.freeLiquibase(node); // there is no table yet
             JdbcTemplate db = new JdbcTemplate(node.dataSource());
             db.execute("CREATE TABLE DATABASECHANGELOGLOCK(ID INTEGER NOT NULL, LOCKED BOOLEAN NOT NULL,"

@@ -32,13 +32,13 @@ class RandomCancelTests {
 
     private static final long NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    private enum Told {
+    private enum Outcome {
         DONE,
         NOT_DONE,
         UNKNOWN
     }
 
-    private record Group(List<Integer> values, Told told, String by) {
+    private record Group(List<Integer> values, Outcome told, String by) {
 
         /** @param there how often each value is there */
         boolean isTrue(Map<Integer, Integer> there) {
@@ -78,10 +78,10 @@ class RandomCancelTests {
     private void note(List<Integer> values, String by, Work work) {
         try {
             work.run();
-            groups.add(new Group(values, Told.DONE, by));
+            groups.add(new Group(values, Outcome.DONE, by));
         } catch (SQLException e) {
-            groups.add(
-                    new Group(values, "08007".equals(e.getSQLState()) ? Told.UNKNOWN : Told.NOT_DONE, by + ": " + e));
+            groups.add(new Group(
+                    values, "08007".equals(e.getSQLState()) ? Outcome.UNKNOWN : Outcome.NOT_DONE, by + ": " + e));
         }
     }
 
@@ -125,13 +125,13 @@ class RandomCancelTests {
                     }
                 }
             } catch (SQLException e) {
-                groups.add(new Group(values, Told.NOT_DONE, "in a transaction: " + e));
+                groups.add(new Group(values, Outcome.NOT_DONE, "in a transaction: " + e));
             }
         }
         if (random.nextInt(4) > 0) {
             note(all, "COMMIT", connection::commit);
         } else {
-            groups.add(new Group(all, Told.NOT_DONE, "ROLLBACK"));
+            groups.add(new Group(all, Outcome.NOT_DONE, "ROLLBACK"));
         }
         connection.rollback();
         connection.setAutoCommit(true);

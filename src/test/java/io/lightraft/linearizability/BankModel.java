@@ -21,7 +21,7 @@ public record BankModel(Map<String, Long> opening)
     /** Answered with {@link Balances}. */
     public record Read() implements Input {}
 
-    /** Answered with {@link Transferred}. */
+    /** Answered with {@link TransferResult}. */
     public record Transfer(String from, String to, long amount) implements Input {}
 
     /** A transfer that looks at the accounts first, and leaves it at that if there is too little. Answered with {@link Balances}. */
@@ -53,7 +53,7 @@ public record BankModel(Map<String, Long> opening)
     }
 
     /** @param done false: refused, because there was too little */
-    public record Transferred(boolean done) implements Output {}
+    public record TransferResult(boolean done) implements Output {}
 
     @Override
     public Balances initial() {
@@ -63,7 +63,7 @@ public record BankModel(Map<String, Long> opening)
     @Override
     public Optional<Balances> step(Balances state, Input input, @Nullable Output output) {
         if (input instanceof Transfer transfer) {
-            return after(output, new Transferred(enough(state, transfer)), () -> moved(state, transfer));
+            return after(output, new TransferResult(enough(state, transfer)), () -> moved(state, transfer));
         }
         if (input instanceof LookAndTransfer look) {
             return after(output, state, () -> moved(state, new Transfer(look.from(), look.to(), look.amount())));
@@ -73,7 +73,7 @@ public record BankModel(Map<String, Long> opening)
 
     @Override
     public boolean readOnly(Input input, @Nullable Output output) {
-        return input instanceof Read || new Transferred(false).equals(output);
+        return input instanceof Read || new TransferResult(false).equals(output);
     }
 
     private static boolean enough(Balances state, Transfer transfer) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.linearizability.BankModel.Balances;
 import io.lightraft.linearizability.BankModel.Transfer;
-import io.lightraft.linearizability.BankModel.Transferred;
-import io.lightraft.linearizability.PerKeyModel.Keyed;
+import io.lightraft.linearizability.BankModel.TransferResult;
+import io.lightraft.linearizability.PerKeyModel.KeyedInput;
 import io.lightraft.linearizability.RegisterModel.CompareAndSet;
 import io.lightraft.linearizability.RegisterModel.Done;
 import io.lightraft.linearizability.RegisterModel.Read;
@@ -171,7 +171,7 @@ class HandWrittenHistoriesTests {
 
     @Test
     void moneyIsNeitherMadeNorLost() {
-        var transfer = bankOperation(0, new Transfer("a", "b", 4), 9, new Transferred(true));
+        var transfer = bankOperation(0, new Transfer("a", "b", 4), 9, new TransferResult(true));
         assertThat(bank(List.of(transfer, balances(1, 2, 10, 0), balances(3, 4, 6, 4)))
                         .verdict())
                 .isEqualTo(Verdict.OK);
@@ -186,9 +186,9 @@ class HandWrittenHistoriesTests {
 
     @Test
     void moneyIsNotSpentTwice() {
-        var first = bankOperation(0, new Transfer("a", "b", 7), 9, new Transferred(true));
-        var second = bankOperation(1, new Transfer("a", "c", 7), 8, new Transferred(true));
-        var refused = bankOperation(1, new Transfer("a", "c", 7), 8, new Transferred(false));
+        var first = bankOperation(0, new Transfer("a", "b", 7), 9, new TransferResult(true));
+        var second = bankOperation(1, new Transfer("a", "c", 7), 8, new TransferResult(true));
+        var refused = bankOperation(1, new Transfer("a", "c", 7), 8, new TransferResult(false));
         assertThat(bank(List.of(first, second)).verdict()).isEqualTo(Verdict.NOT_LINEARIZABLE);
         assertThat(bank(List.of(first, refused)).verdict()).isEqualTo(Verdict.OK);
     }
@@ -268,11 +268,11 @@ class HandWrittenHistoriesTests {
         return Operation.answered(1, called, new CompareAndSet<>(expected, replacement), returned, answer);
     }
 
-    private static <I, O> Operation<Keyed<I>, O> keyed(String key, Operation<I, O> operation) {
+    private static <I, O> Operation<KeyedInput<I>, O> keyed(String key, Operation<I, O> operation) {
         return new Operation<>(
                 operation.client(),
                 operation.called(),
-                new Keyed<>(key, operation.input()),
+                new KeyedInput<>(key, operation.input()),
                 operation.returned(),
                 operation.output());
     }

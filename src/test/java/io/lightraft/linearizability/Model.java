@@ -55,7 +55,7 @@ public interface Model<S, I, O> {
     }
 
     /** Many such objects, each under a key of its own. */
-    default Model<S, PerKeyModel.Keyed<I>, O> perKey() {
+    default Model<S, PerKeyModel.KeyedInput<I>, O> perKey() {
         return new PerKeyModel<>(this);
     }
 }

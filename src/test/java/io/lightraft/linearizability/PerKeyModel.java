@@ -4,10 +4,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Many independent objects of one kind, each a partition of its own. A state is that of one of them. */
-public record PerKeyModel<S, I, O>(Model<S, I, O> each) implements Model<S, PerKeyModel.Keyed<I>, O> {
+public record PerKeyModel<S, I, O>(Model<S, I, O> each) implements Model<S, PerKeyModel.KeyedInput<I>, O> {
 
     /** What is asked of the object under the key. */
-    public record Keyed<I>(String key, I input) {
+    public record KeyedInput<I>(String key, I input) {
 
         @Override
         public String toString() {
@@ -21,12 +21,12 @@ public record PerKeyModel<S, I, O>(Model<S, I, O> each) implements Model<S, PerK
     }
 
     @Override
-    public Optional<S> step(S state, Keyed<I> keyed, @Nullable O output) {
+    public Optional<S> step(S state, KeyedInput<I> keyed, @Nullable O output) {
         return each.step(state, keyed.input(), output);
     }
 
     @Override
-    public boolean readOnly(Keyed<I> keyed, @Nullable O output) {
+    public boolean readOnly(KeyedInput<I> keyed, @Nullable O output) {
         return each.readOnly(keyed.input(), output);
     }
 
@@ -36,12 +36,12 @@ public record PerKeyModel<S, I, O>(Model<S, I, O> each) implements Model<S, PerK
     }
 
     @Override
-    public boolean resets(Keyed<I> keyed, O answer) {
+    public boolean resets(KeyedInput<I> keyed, O answer) {
         return each.resets(keyed.input(), answer);
     }
 
     @Override
-    public Object partition(Keyed<I> keyed) {
+    public Object partition(KeyedInput<I> keyed) {
         return keyed.key();
     }
 }

@@ -40,7 +40,7 @@ class RandomHistoriesTests {
 
     /** All keys of a key-value store in one state. */
     private record WholeStore(KeyValueModel each)
-            implements Model<Map<String, String>, PerKeyModel.Keyed<KeyValueModel.Input>, String> {
+            implements Model<Map<String, String>, PerKeyModel.KeyedInput<KeyValueModel.Input>, String> {
 
         @Override
         public Map<String, String> initial() {
@@ -49,7 +49,7 @@ class RandomHistoriesTests {
 
         @Override
         public Optional<Map<String, String>> step(
-                Map<String, String> state, PerKeyModel.Keyed<KeyValueModel.Input> keyed, @Nullable String output) {
+                Map<String, String> state, PerKeyModel.KeyedInput<KeyValueModel.Input> keyed, @Nullable String output) {
             return each.step(state.getOrDefault(keyed.key(), ""), keyed.input(), output)
                     .map(text -> {
                         Map<String, String> next = new HashMap<>(state);
@@ -137,11 +137,11 @@ class RandomHistoriesTests {
                     return input -> {
                         if (input instanceof BankModel.Transfer transfer) {
                             if (balances.get(transfer.from()) < transfer.amount()) {
-                                return new BankModel.Transferred(false);
+                                return new BankModel.TransferResult(false);
                             }
                             balances.put(transfer.from(), balances.get(transfer.from()) - transfer.amount());
                             balances.put(transfer.to(), balances.get(transfer.to()) + transfer.amount());
-                            return new BankModel.Transferred(true);
+                            return new BankModel.TransferResult(true);
                         }
                         return new BankModel.Balances(Map.copyOf(balances));
                     };
@@ -156,7 +156,7 @@ class RandomHistoriesTests {
         };
     }
 
-    private static Supplier<PerKeyModel.Keyed<KeyValueModel.Input>> keyValueInputs(Random random) {
+    private static Supplier<PerKeyModel.KeyedInput<KeyValueModel.Input>> keyValueInputs(Random random) {
         return () -> {
             String word = Integer.toString(random.nextInt(3));
             KeyValueModel.Input input = switch (random.nextInt(4)) {
@@ -164,7 +164,7 @@ class RandomHistoriesTests {
                 case 1 -> new KeyValueModel.Append(word);
                 default -> new KeyValueModel.Get();
             };
-            return new PerKeyModel.Keyed<>(random.nextInt(4) == 0 ? "k" : "l", input);
+            return new PerKeyModel.KeyedInput<>(random.nextInt(4) == 0 ? "k" : "l", input);
         };
     }
 

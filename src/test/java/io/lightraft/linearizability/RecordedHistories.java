@@ -1,6 +1,6 @@
 package io.lightraft.linearizability;
 
-import io.lightraft.linearizability.PerKeyModel.Keyed;
+import io.lightraft.linearizability.PerKeyModel.KeyedInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -74,8 +74,8 @@ final class RecordedHistories {
     }
 
     /** A key-value store under get, put and append; every operation has an answer. */
-    static List<Operation<Keyed<KeyValueModel.Input>, String>> keyValue(Path file) {
-        History<Keyed<KeyValueModel.Input>, String> history = new History<>();
+    static List<Operation<KeyedInput<KeyValueModel.Input>, String>> keyValue(Path file) {
+        History<KeyedInput<KeyValueModel.Input>, String> history = new History<>();
         Map<Integer, Long> running = new HashMap<>();
         eachEvent(file, KEY_VALUE_LINE, event -> {
             int process = Integer.parseInt(event.group(1));
@@ -86,7 +86,7 @@ final class RecordedHistories {
                     case "put" -> new KeyValueModel.Put(value);
                     default -> new KeyValueModel.Append(value);
                 };
-                running.put(process, history.called(process, new Keyed<>(event.group(4), input)));
+                running.put(process, history.called(process, new KeyedInput<>(event.group(4), input)));
             } else {
                 history.returned(take(running, process), event.group(3).equals("get") ? value : "");
             }

@@ -7,8 +7,8 @@ import io.lightraft.linearizability.BankModel.LookAndTransfer;
 import io.lightraft.linearizability.BankModel.Output;
 import io.lightraft.linearizability.BankModel.Read;
 import io.lightraft.linearizability.BankModel.Transfer;
-import io.lightraft.linearizability.BankModel.Transferred;
-import io.lightraft.linearizability.PerKeyModel.Keyed;
+import io.lightraft.linearizability.BankModel.TransferResult;
+import io.lightraft.linearizability.PerKeyModel.KeyedInput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,7 +138,7 @@ final class BankWorkload extends Workload<Balances, Input, Output> {
     boolean readAll(int client, Sql sql, int epoch) {
         return recordAll(
                 client,
-                List.of(new Keyed<>(key(epoch, 0), new Read())),
+                List.of(new KeyedInput<>(key(epoch, 0), new Read())),
                 () -> read(sql, query(epoch)),
                 reply -> Map.of(key(epoch, 0), balances(reply)));
     }
@@ -163,13 +163,13 @@ final class BankWorkload extends Workload<Balances, Input, Output> {
         if (reply.fate() == Sql.Fate.DONE && !reply.affected().equals(List.of(1L, 1L))) {
             throw new IllegalStateException("two rows are there to change: " + reply.text());
         }
-        return new Transferred(reply.fate() == Sql.Fate.DONE);
+        return new TransferResult(reply.fate() == Sql.Fate.DONE);
     }
 
     private static Output moved(Sql.Reply reply) {
         if (reply.changed() != 0 && reply.changed() != 2) {
             throw new IllegalStateException("both accounts or none: " + reply.text());
         }
-        return new Transferred(reply.changed() == 2);
+        return new TransferResult(reply.changed() == 2);
     }
 }

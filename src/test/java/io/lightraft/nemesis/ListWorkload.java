@@ -4,7 +4,7 @@ import io.lightraft.linearizability.ListAppendModel;
 import io.lightraft.linearizability.ListAppendModel.Append;
 import io.lightraft.linearizability.ListAppendModel.Input;
 import io.lightraft.linearizability.ListAppendModel.Read;
-import io.lightraft.linearizability.PerKeyModel.Keyed;
+import io.lightraft.linearizability.PerKeyModel.KeyedInput;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,8 +56,8 @@ final class ListWorkload extends Workload<List<Long>, Input<Long>, List<Long>> {
 
     @Override
     boolean readAll(int client, Sql sql, int epoch) {
-        List<Keyed<Input<Long>>> inputs = IntStream.range(0, LISTS)
-                .mapToObj(object -> new Keyed<Input<Long>>(key(epoch, object), new Read<>()))
+        List<KeyedInput<Input<Long>>> inputs = IntStream.range(0, LISTS)
+                .mapToObj(object -> new KeyedInput<Input<Long>>(key(epoch, object), new Read<>()))
                 .toList();
         String query = "SELECT object, element FROM list WHERE epoch = " + epoch + " ORDER BY id";
         return recordAll(client, inputs, () -> read(sql, query), reply -> {

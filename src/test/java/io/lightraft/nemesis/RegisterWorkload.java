@@ -1,6 +1,6 @@
 package io.lightraft.nemesis;
 
-import io.lightraft.linearizability.PerKeyModel.Keyed;
+import io.lightraft.linearizability.PerKeyModel.KeyedInput;
 import io.lightraft.linearizability.RegisterModel;
 import io.lightraft.linearizability.RegisterModel.CompareAndSet;
 import io.lightraft.linearizability.RegisterModel.Done;
@@ -73,8 +73,8 @@ final class RegisterWorkload extends Workload<Value<Long>, Input<Long>, Output<L
 
     @Override
     boolean readAll(int client, Sql sql, int epoch) {
-        List<Keyed<Input<Long>>> inputs = IntStream.range(0, REGISTERS)
-                .mapToObj(object -> new Keyed<Input<Long>>(key(epoch, object), new Read<>()))
+        List<KeyedInput<Input<Long>>> inputs = IntStream.range(0, REGISTERS)
+                .mapToObj(object -> new KeyedInput<Input<Long>>(key(epoch, object), new Read<>()))
                 .toList();
         return recordAll(
                 client, inputs, () -> read(sql, "SELECT object, value FROM register WHERE epoch = " + epoch), reply -> {

@@ -4,7 +4,7 @@ import io.lightraft.linearizability.Checker;
 import io.lightraft.linearizability.History;
 import io.lightraft.linearizability.Model;
 import io.lightraft.linearizability.Operation;
-import io.lightraft.linearizability.PerKeyModel.Keyed;
+import io.lightraft.linearizability.PerKeyModel.KeyedInput;
 import io.lightraft.linearizability.Result;
 import io.lightraft.linearizability.Verdict;
 import java.util.List;
@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 abstract class Workload<S, I, O> {
 
     private final String name;
-    private final Model<S, Keyed<I>, O> model;
-    private final History<Keyed<I>, O> history = new History<>();
+    private final Model<S, KeyedInput<I>, O> model;
+    private final History<KeyedInput<I>, O> history = new History<>();
     private final Map<Sql.Fate, Integer> fates = new ConcurrentHashMap<>();
     private final Map<String, Integer> failedReads = new ConcurrentHashMap<>();
 
@@ -44,7 +44,7 @@ abstract class Workload<S, I, O> {
 
     /** @param answer what the model answers, from a reply that is DONE or FAILED */
     final boolean record(int client, String key, I input, Supplier<Sql.Reply> call, Function<Sql.Reply, O> answer) {
-        long id = history.called(client, new Keyed<>(key, input));
+        long id = history.called(client, new KeyedInput<>(key, input));
         Sql.Reply reply = call.get();
         fates.merge(reply.fate(), 1, Integer::sum);
         switch (reply.fate()) {
@@ -59,7 +59,10 @@ abstract class Workload<S, I, O> {
 
     /** One read of several objects at the same moment. */
     final boolean recordAll(
-            int client, List<Keyed<I>> inputs, Supplier<Sql.Reply> call, Function<Sql.Reply, Map<String, O>> answers) {
+            int client,
+            List<KeyedInput<I>> inputs,
+            Supplier<Sql.Reply> call,
+            Function<Sql.Reply, Map<String, O>> answers) {
         List<Long> ids =
                 inputs.stream().map(input -> history.called(client, input)).toList();
         Sql.Reply reply = call.get();
@@ -111,7 +114,7 @@ abstract class Workload<S, I, O> {
         return new TreeMap<>(fates);
     }
 
-    final List<Operation<Keyed<I>, O>> operations() {
+    final List<Operation<KeyedInput<I>, O>> operations() {
         return history.operations();
     }
 

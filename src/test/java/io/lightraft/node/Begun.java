@@ -16,13 +16,13 @@ final class Begun {
 
     private Begun() {}
 
-    static StateMachine.AppliedEntry voters(int count) {
+    static StateMachine.AppliedPosition voters(int count) {
         return members(
                 ConfState.ofVoters(LongStream.rangeClosed(1, count).boxed().toList()));
     }
 
-    static StateMachine.AppliedEntry members(ConfState members) {
-        return new StateMachine.AppliedEntry(ClusterBootstrap.FIRST_INDEX, ClusterBootstrap.FIRST_TERM, members);
+    static StateMachine.AppliedPosition members(ConfState members) {
+        return new StateMachine.AppliedPosition(ClusterBootstrap.FIRST_INDEX, ClusterBootstrap.FIRST_TERM, members);
     }
 
     /** Leaves a log alone that has something. */

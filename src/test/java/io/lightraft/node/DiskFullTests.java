@@ -223,12 +223,12 @@ class DiskFullTests {
 
     private static final class Indexes implements StateMachine<Long> {
         @Override
-        public AppliedEntry applied() {
+        public AppliedPosition applied() {
             return Begun.voters(1);
         }
 
         @Override
-        public void bootstrap(AppliedEntry beginning) {}
+        public void bootstrap(AppliedPosition beginning) {}
 
         @Override
         public List<Long> apply(List<CommittedEntry> batch) {

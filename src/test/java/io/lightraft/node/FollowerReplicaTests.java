@@ -47,15 +47,15 @@ class FollowerReplicaTests {
     private final CountDownLatch mayApply = new CountDownLatch(1);
 
     private final class State implements StateMachine<Long>, StateFile {
-        private volatile AppliedEntry applied = Begun.voters(3);
+        private volatile AppliedPosition applied = Begun.voters(3);
 
         @Override
-        public AppliedEntry applied() {
+        public AppliedPosition applied() {
             return applied;
         }
 
         @Override
-        public void bootstrap(AppliedEntry beginning) {}
+        public void bootstrap(AppliedPosition beginning) {}
 
         @Override
         public List<Long> apply(List<CommittedEntry> batch) {
@@ -69,18 +69,18 @@ class FollowerReplicaTests {
         }
 
         @Override
-        public AppliedEntry copyTo(Path target) {
+        public AppliedPosition copyTo(Path target) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public AppliedEntry inspect(Path copy) {
+        public AppliedPosition inspect(Path copy) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public AppliedEntry replaceWith(Path copy) {
-            applied = new AppliedEntry(SNAPSHOT.index(), SNAPSHOT.term(), THREE);
+        public AppliedPosition replaceWith(Path copy) {
+            applied = new AppliedPosition(SNAPSHOT.index(), SNAPSHOT.term(), THREE);
             return applied;
         }
 

@@ -4,7 +4,7 @@ import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.snapshot.SnapshotFiles;
 import io.lightraft.node.snapshot.SnapshotInstaller;
 import io.lightraft.node.snapshot.SnapshotIntake;
-import io.lightraft.node.snapshot.StateAheadOfLogException;
+import io.lightraft.node.snapshot.StateLogMismatchException;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Snapshot;
 import io.lightraft.raft.api.SnapshotMetadata;
@@ -34,11 +34,11 @@ public final class Installation {
     }
 
     /** Finishes or undoes it. */
-    public static StateMachine.AppliedEntry recover(Path snapshots, SqliteStateMachine state, DurableLog log)
+    public static StateMachine.AppliedPosition recover(Path snapshots, SqliteStateMachine state, DurableLog log)
             throws IOException {
         SnapshotFiles files = SnapshotFiles.open(snapshots);
         SnapshotInstaller.offline(files, log, state, state).recover();
-        StateAheadOfLogException.check(state.applied(), log);
+        StateLogMismatchException.check(state.applied(), log);
         if (files.marker().isPresent()) {
             throw new IllegalStateException("the installation has no end");
         }

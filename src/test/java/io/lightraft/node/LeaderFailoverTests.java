@@ -6,7 +6,7 @@ import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.health.PeerContacts;
 import io.lightraft.node.poison.StuckEntry;
-import io.lightraft.node.poison.StuckEntry.Outlook;
+import io.lightraft.node.poison.StuckEntry.Remedy;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.HardState;
@@ -66,8 +66,8 @@ class LeaderFailoverTests {
         SimulatedCluster.Node leader = cluster.leader();
         cluster.nodes
                 .values()
-                .forEach(node -> node.core.poison.stands(
-                        new StuckEntry(node.core.raft.appliedIndex() + 1, "no memory", Outlook.GIVEN_UP, 0)));
+                .forEach(node -> node.core.poison.onStuck(
+                        new StuckEntry(node.core.raft.appliedIndex() + 1, "no memory", Remedy.GIVEN_UP, 0)));
         leader.crash();
         cluster.run(50 * SimulatedCluster.ELECTION_TIMEOUT_TICKS);
         assertThat(cluster.nodes.values())

@@ -131,7 +131,7 @@ enum PlantedBug {
             "if (lock == null && queue.isEmpty() || frame.term() != currentTerm) {",
             "if (currentTerm > 0) {"),
     THE_WRITE_LOCK_IS_GRANTED_BEFORE_ALL_BEFORE_IT_IS_APPLIED(
-            "node/proposal/WriteQueue.java", "&& lockedBehind <= index", ""),
+            "node/proposal/WriteQueue.java", "&& lockBarrierIndex <= index", ""),
     A_TRANSACTION_APPENDS_AFTER_IT_HAS_LOST_THE_WRITE_LOCK(
             "node/proposal/WriteQueue.java",
             "return asked == lock && !asked.isOver() && leads.test(asked.term());",

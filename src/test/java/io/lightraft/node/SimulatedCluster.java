@@ -86,7 +86,7 @@ public final class SimulatedCluster {
         public final Member member;
         public final List<String> state = new ArrayList<>();
         public SimulatedLog log = SimulatedLog.begun();
-        private StateMachine.AppliedEntry applied;
+        private StateMachine.AppliedPosition applied;
         private long leastIndexToVote;
         private final List<Message.StorageAppend> appends = new ArrayList<>();
         private final List<Message.StorageApply> applies = new ArrayList<>();
@@ -163,7 +163,7 @@ public final class SimulatedCluster {
         public void empty() {
             log = new SimulatedLog();
             state.clear();
-            applied = new StateMachine.AppliedEntry(0, 0, ConfState.EMPTY);
+            applied = new StateMachine.AppliedPosition(0, 0, ConfState.EMPTY);
             leastIndexToVote = 0;
             flights.removeIf(flight -> flight.from == member.raftId());
         }
@@ -245,7 +245,7 @@ public final class SimulatedCluster {
         }
 
         @Override
-        public void keepLogBehind(long index) {
+        public void keepLogAfter(long index) {
             keptLogIndex = index;
         }
 
@@ -317,7 +317,7 @@ public final class SimulatedCluster {
             log.restart(metadata);
             state.clear();
             new String(snapshot.data(), StandardCharsets.UTF_8).lines().forEach(state::add);
-            applied = new StateMachine.AppliedEntry(metadata.index(), metadata.term(), metadata.confState());
+            applied = new StateMachine.AppliedPosition(metadata.index(), metadata.term(), metadata.confState());
         }
 
         private void makeSnapshot() {
@@ -330,7 +330,7 @@ public final class SimulatedCluster {
             ConfState confState = entry.type() == EntryType.NORMAL
                     ? applied.confState()
                     : core.applyConfChange(ConfChange.decode(entry)).confState();
-            applied = new StateMachine.AppliedEntry(entry.index(), entry.term(), confState);
+            applied = new StateMachine.AppliedPosition(entry.index(), entry.term(), confState);
             if (entry.type() != EntryType.NORMAL) {
                 return new AppliedEntry<>(entry.index(), entry.term(), null, null);
             }

@@ -2,7 +2,7 @@ package io.lightraft.node;
 
 import io.lightraft.linearizability.Checker;
 import io.lightraft.linearizability.History;
-import io.lightraft.linearizability.PerKeyModel.Keyed;
+import io.lightraft.linearizability.PerKeyModel.KeyedInput;
 import io.lightraft.linearizability.RegisterModel;
 import io.lightraft.linearizability.RegisterModel.CompareAndSet;
 import io.lightraft.linearizability.RegisterModel.Done;
@@ -29,7 +29,7 @@ final class SimulationClients {
     private static final List<String> KEYS = List.of("a", "b");
 
     private final SplittableRandom random;
-    private final History<Keyed<Input<Integer>>, Output<Integer>> history = new History<>();
+    private final History<KeyedInput<Input<Integer>>, Output<Integer>> history = new History<>();
     private final Map<String, Integer> lastSeen = new HashMap<>();
     private int nextValue;
     private int answers;
@@ -71,7 +71,7 @@ final class SimulationClients {
 
     CompletableFuture<String> write(SimulationNode node, String key, int value, int deadline) {
         CompletableFuture<String> future = new CompletableFuture<>();
-        long id = history.called((int) node.id, new Keyed<>(key, new Write<>(value)));
+        long id = history.called((int) node.id, new KeyedInput<>(key, new Write<>(value)));
         propose(node, SimulationState.write(key, value), future, deadline, id, result -> new Done<>(true));
         future.whenComplete((result, failure) -> {
             if (failure instanceof ReplicaException.OutcomeUnknown) {
@@ -84,7 +84,7 @@ final class SimulationClients {
     private void compareAndSet(SimulationNode node, String key, int deadline) {
         int value = ++nextValue;
         @Nullable Integer expected = random.nextInt(8) == 0 ? (Integer) value : lastSeen.get(key);
-        long id = history.called((int) node.id, new Keyed<>(key, new CompareAndSet<>(expected, value)));
+        long id = history.called((int) node.id, new KeyedInput<>(key, new CompareAndSet<>(expected, value)));
         propose(
                 node,
                 SimulationState.compareAndSet(key, expected, value),
@@ -95,7 +95,7 @@ final class SimulationClients {
     }
 
     private void readThroughLog(SimulationNode node, String key, int deadline) {
-        long id = history.called((int) node.id, new Keyed<>(key, new Read<>()));
+        long id = history.called((int) node.id, new KeyedInput<>(key, new Read<>()));
         propose(
                 node,
                 SimulationState.read(key),
@@ -127,7 +127,7 @@ final class SimulationClients {
 
     CompletableFuture<Long> read(SimulationNode node, String key, int deadline) {
         CompletableFuture<Long> future = new CompletableFuture<>();
-        long id = history.called((int) node.id, new Keyed<>(key, new Read<>()));
+        long id = history.called((int) node.id, new KeyedInput<>(key, new Read<>()));
         future.whenComplete((index, failure) -> {
             if (failure == null) {
                 answers++;

@@ -33,7 +33,7 @@ final class SimulationInvariants {
     private final Map<Long, Long> committedIn = new HashMap<>();
 
     private final Map<Long, Outcome> outcomes = new HashMap<>();
-    private final Map<Long, StateMachine.AppliedEntry> standings = new HashMap<>();
+    private final Map<Long, StateMachine.AppliedPosition> standings = new HashMap<>();
     private final Map<List<Object>, Long> proposals = new HashMap<>();
     private long committed;
 
@@ -114,8 +114,8 @@ final class SimulationInvariants {
     }
 
     /** A state knows its index, and with it the entry's term and the membership: the same ones on every node. */
-    void stands(long node, StateMachine.AppliedEntry applied) {
-        StateMachine.AppliedEntry other = standings.putIfAbsent(applied.index(), applied);
+    void stands(long node, StateMachine.AppliedPosition applied) {
+        StateMachine.AppliedPosition other = standings.putIfAbsent(applied.index(), applied);
         check(other == null || other.equals(applied), "a state is a mixture", node, applied, other);
     }
 

@@ -12,7 +12,7 @@ import io.lightraft.node.poison.EntryAttempts;
 import io.lightraft.node.snapshot.LogCompaction;
 import io.lightraft.node.snapshot.LogRetention;
 import io.lightraft.node.snapshot.SnapshotInstaller;
-import io.lightraft.node.snapshot.StateAheadOfLogException;
+import io.lightraft.node.snapshot.StateLogMismatchException;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Role;
 import io.lightraft.raft.api.SnapshotMetadata;
@@ -113,9 +113,9 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         frames = new SimulationFrames(world.plan, world.random, opened);
         SnapshotInstaller installer = new SnapshotInstaller(shelf, opened, state, state, List.of(), this::replaceState);
         installer.recover();
-        StateMachine.AppliedEntry applied = state.applied();
+        StateMachine.AppliedPosition applied = state.applied();
         world.invariants.stands(id, applied);
-        StateAheadOfLogException.check(applied, opened);
+        StateLogMismatchException.check(applied, opened);
         promises = new SimulationPromises(id, world.invariants, opened, lastPromises);
         keptLogIndex = Long.MAX_VALUE;
         storage = new StorageWorker(opened, this::release, installer);
@@ -140,7 +140,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
                 new EntryAttempts(
                         world.poison.isThere() ? attempts : AttemptStore.NONE,
                         world.poison.isThere() ? opened.lastIndex() : 0),
-                standing -> core().poison.stands(standing));
+                standing -> core().poison.onStuck(standing));
         core.now(clock());
     }
 
@@ -173,7 +173,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
 
     /** Whether it votes, and has all that it may have promised before its disk was emptied. */
     boolean isWholeVoter() {
-        StateMachine.AppliedEntry applied = state.applied();
+        StateMachine.AppliedPosition applied = state.applied();
         return applied.index() >= Math.max(ClusterBootstrap.FIRST_INDEX, shelf.leastIndexToVote())
                 && applied.confState().voters().contains(id)
                 && status().role() != NodeRole.BLANK;
@@ -196,11 +196,11 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     }
 
     /** Applies what was handed out before. */
-    private void replaceState(SnapshotInstaller.Replacement replacement) throws IOException {
+    private void replaceState(SnapshotInstaller.StateSwap replacement) throws IOException {
         applyWorker().restartAt(replace(replacement).index());
     }
 
-    private StateMachine.AppliedEntry replace(SnapshotInstaller.Replacement replacement) throws IOException {
+    private StateMachine.AppliedPosition replace(SnapshotInstaller.StateSwap replacement) throws IOException {
         while (!applies.isEmpty()) {
             applySome();
         }
@@ -386,7 +386,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     @Override
     public void applyAgain(long failed, int round) {
         world.tally.count(SimulationTally.Kind.LEFT_OUT, failed == 0 ? 0 : 1);
-        applies.add(new ApplyWorker.GoOn(failed, round));
+        applies.add(new ApplyWorker.Resume(failed, round));
     }
 
     @Override
@@ -428,7 +428,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     }
 
     @Override
-    public void keepLogBehind(long index) {
+    public void keepLogAfter(long index) {
         keptLogIndex = index;
     }
 

@@ -58,7 +58,7 @@ final class SimulationPeace {
             return false;
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
-        node.core().poison.order(index, emptied, done);
+        node.core().poison.skipByOperator(index, emptied, done);
         if (!done.isCompletedExceptionally()) {
             world.tally.count(SimulationTally.Kind.OPERATORS_ASKED, 1);
         }

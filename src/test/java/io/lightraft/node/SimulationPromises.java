@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** What one process has said to others, so that it can be held to it: by others now, and by itself after a restart. */
 final class SimulationPromises {
 
-    private record Acknowledged(long index, long term) {}
+    private record AcknowledgedWrite(long index, long term) {}
 
     private final long id;
     private final SimulationInvariants invariants;
@@ -28,7 +28,7 @@ final class SimulationPromises {
     private long newOfficeTerm;
 
     /** The last entry that was acknowledged, unless something is on its way that may replace it. */
-    private @Nullable Acknowledged acknowledged;
+    private @Nullable AcknowledgedWrite acknowledged;
 
     private long promisedTerm;
     private long promisedVote;
@@ -56,7 +56,7 @@ final class SimulationPromises {
                     id,
                     hard,
                     before.promisedVote);
-            Acknowledged last = before.acknowledged;
+            AcknowledgedWrite last = before.acknowledged;
             SimulationInvariants.check(
                     last == null || last.index < log.firstIndex() || log.term(last.index) == last.term,
                     "lost an entry that it had acknowledged",
@@ -154,7 +154,7 @@ final class SimulationPromises {
             boolean replaced = term > answer.term();
             boolean further = acknowledged == null || answer.index() > acknowledged.index;
             if (!answer.reject() && answer.index() >= log.firstIndex() - 1 && term > 0 && !replaced && further) {
-                acknowledged = new Acknowledged(answer.index(), term);
+                acknowledged = new AcknowledgedWrite(answer.index(), term);
             }
         } else if (response instanceof RequestVoteResponse answer) {
             promise(answer.term());

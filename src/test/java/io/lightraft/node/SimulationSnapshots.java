@@ -41,7 +41,7 @@ final class SimulationSnapshots {
             making = false;
             SimulationState.Version copy = node.state.copy();
             newest = copy;
-            StateMachine.AppliedEntry applied = copy.applied();
+            StateMachine.AppliedPosition applied = copy.applied();
             made.put(applied.index(), copy);
             log.setSnapshot(new Snapshot(
                     new SnapshotMetadata(applied.confState(), applied.index(), applied.term()), new byte[0]));
@@ -70,7 +70,7 @@ final class SimulationSnapshots {
     void heal(long to, long term, long leastIndex) {
         node.later(1 + world.random.nextInt(world.plan.transferMillis()), () -> {
             SimulationState.Version copy = node.state.copy();
-            StateMachine.AppliedEntry applied = copy.applied();
+            StateMachine.AppliedPosition applied = copy.applied();
             if (applied.index() >= leastIndex) {
                 SnapshotMetadata metadata = new SnapshotMetadata(applied.confState(), applied.index(), applied.term());
                 world.carry(new Message.InstallSnapshot(node.id, to, term, new Snapshot(metadata, new byte[0])), copy);

@@ -26,14 +26,14 @@ final class SimulationState implements StateMachine<String>, StateFile {
     /** The result of a command that no node could apply. */
     static final String LEFT_OUT = "left out";
 
-    private static final Version NOTHING_YET = new Version(new AppliedEntry(0, 0, ConfState.EMPTY), Map.of(), 0);
+    private static final Version NOTHING_YET = new Version(new AppliedPosition(0, 0, ConfState.EMPTY), Map.of(), 0);
     private static final int VERSIONS_BETWEEN_CHECKPOINTS = 12;
 
     /**
      * @param registers never changed
      * @param lastCommand the index of the last command
      */
-    record Version(AppliedEntry applied, Map<String, String> registers, long lastCommand) {}
+    record Version(AppliedPosition applied, Map<String, String> registers, long lastCommand) {}
 
     private final List<Version> versions = new ArrayList<>();
     private final SimulationInvariants invariants;
@@ -97,7 +97,7 @@ final class SimulationState implements StateMachine<String>, StateFile {
     }
 
     @Override
-    public AppliedEntry applied() {
+    public AppliedPosition applied() {
         return newest().applied();
     }
 
@@ -118,18 +118,18 @@ final class SimulationState implements StateMachine<String>, StateFile {
     }
 
     @Override
-    public AppliedEntry copyTo(Path target) {
+    public AppliedPosition copyTo(Path target) {
         shelf.write(target, newest());
         return newest().applied();
     }
 
     @Override
-    public AppliedEntry inspect(Path copy) throws IOException {
+    public AppliedPosition inspect(Path copy) throws IOException {
         return shelf.read(copy).applied();
     }
 
     @Override
-    public AppliedEntry replaceWith(Path copy) throws IOException {
+    public AppliedPosition replaceWith(Path copy) throws IOException {
         Version content = shelf.read(copy);
         shelf.step(() -> {
             versions.clear();
@@ -165,10 +165,10 @@ final class SimulationState implements StateMachine<String>, StateFile {
     }
 
     @Override
-    public void bootstrap(AppliedEntry beginning) {
+    public void bootstrap(AppliedPosition beginning) {
         versions.clear();
-        versions.add(
-                new Version(new AppliedEntry(beginning.index(), beginning.term(), beginning.confState()), Map.of(), 0));
+        versions.add(new Version(
+                new AppliedPosition(beginning.index(), beginning.term(), beginning.confState()), Map.of(), 0));
         invariants.stands(id, newest().applied());
     }
 
@@ -186,7 +186,7 @@ final class SimulationState implements StateMachine<String>, StateFile {
 
     private List<String> apply(List<CommittedEntry> batch, boolean leftOut) {
         Map<String, String> registers = new HashMap<>(newest().registers());
-        AppliedEntry applied = newest().applied();
+        AppliedPosition applied = newest().applied();
         long lastCommand = newest().lastCommand();
         List<String> results = new ArrayList<>();
         for (CommittedEntry entry : batch) {
@@ -220,7 +220,7 @@ final class SimulationState implements StateMachine<String>, StateFile {
             invariants.applied(id, applied.index(), entry, result);
             results.add(result);
             ConfState confState = entry.confState() == null ? applied.confState() : entry.confState();
-            applied = new AppliedEntry(entry.index(), entry.term(), confState);
+            applied = new AppliedPosition(entry.index(), entry.term(), confState);
             invariants.stands(id, applied);
         }
         versions.add(new Version(applied, registers, lastCommand));

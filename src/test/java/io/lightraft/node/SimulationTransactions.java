@@ -1,7 +1,7 @@
 package io.lightraft.node;
 
 import io.lightraft.linearizability.History;
-import io.lightraft.linearizability.PerKeyModel.Keyed;
+import io.lightraft.linearizability.PerKeyModel.KeyedInput;
 import io.lightraft.linearizability.RegisterModel.CompareAndSet;
 import io.lightraft.linearizability.RegisterModel.Done;
 import io.lightraft.linearizability.RegisterModel.Input;
@@ -34,10 +34,10 @@ final class SimulationTransactions {
 
     private final Simulation world;
     private final SplittableRandom random;
-    private final History<Keyed<Input<Integer>>, Output<Integer>> history;
+    private final History<KeyedInput<Input<Integer>>, Output<Integer>> history;
     private int lastId;
 
-    SimulationTransactions(Simulation world, History<Keyed<Input<Integer>>, Output<Integer>> history) {
+    SimulationTransactions(Simulation world, History<KeyedInput<Input<Integer>>, Output<Integer>> history) {
         this.world = world;
         this.random = world.random;
         this.history = history;
@@ -51,7 +51,7 @@ final class SimulationTransactions {
     }
 
     /** What the leader knows of a transaction. */
-    private static final class Hosted {
+    private static final class HostedTransaction {
         final WriteLock<String> lock;
         final String read;
         final long base;
@@ -60,7 +60,7 @@ final class SimulationTransactions {
         @Nullable
         CompletableFuture<String> fate;
 
-        Hosted(WriteLock<String> lock, String read, long base) {
+        HostedTransaction(WriteLock<String> lock, String read, long base) {
             this.lock = lock;
             this.read = read;
             this.base = base;
@@ -89,7 +89,8 @@ final class SimulationTransactions {
             CompletableFuture<WriteLock<String>> granted = new CompletableFuture<>();
             granted.whenComplete((lock, refused) -> {
                 if (refused == null) {
-                    Hosted hosted = new Hosted(lock, leader.node.state.local(key), leader.node.state.lastCommand());
+                    HostedTransaction hosted =
+                            new HostedTransaction(lock, leader.node.state.local(key), leader.node.state.lastCommand());
                     world.later(MAX_MILLIS, lock::release);
                     maybeDepose(leader.node);
                     carry(leader, home, () -> think(hosted));
@@ -106,7 +107,7 @@ final class SimulationTransactions {
             world.later((int) (deadline - world.now()), () -> outcome.complete(UNKNOWN));
         }
 
-        private void think(Hosted hosted) {
+        private void think(HostedTransaction hosted) {
             boolean ponders = !world.isPeace() && random.nextInt(4) == 0;
             int longest = ponders ? LONG_THOUGHT_MILLIS : SHORT_THOUGHT_MILLIS;
             world.later(
@@ -119,7 +120,7 @@ final class SimulationTransactions {
 
         private void record(String read) {
             @Nullable Integer expected = read.equals(SimulationState.NOTHING) ? null : (Integer) Integer.parseInt(read);
-            long call = history.called((int) home.node.id, new Keyed<>(key, new CompareAndSet<>(expected, value)));
+            long call = history.called((int) home.node.id, new KeyedInput<>(key, new CompareAndSet<>(expected, value)));
             outcome.thenAccept(fate -> {
                 if (fate.equals(NOT_DONE)) {
                     history.neverHappened(call);
@@ -131,7 +132,7 @@ final class SimulationTransactions {
         }
 
         /** Asks the leader, and again after a while. */
-        private void commit(Hosted hosted) {
+        private void commit(HostedTransaction hosted) {
             carry(home, leader, () -> {
                 if (hosted.fate == null) {
                     hosted.fate = append(hosted);
@@ -158,7 +159,7 @@ final class SimulationTransactions {
         }
 
         /** Completes with its fate, or never when this node can't know it. */
-        private CompletableFuture<String> append(Hosted hosted) {
+        private CompletableFuture<String> append(HostedTransaction hosted) {
             CompletableFuture<String> fate = new CompletableFuture<>();
             if (random.nextBoolean()) {
                 hosted.lock.append(SimulationState.part(id, hosted.base), false);

@@ -99,12 +99,12 @@ final class ThreadedCluster implements AutoCloseable {
         public void close() {}
 
         @Override
-        public AppliedEntry applied() {
+        public AppliedPosition applied() {
             return Begun.voters(members.size());
         }
 
         @Override
-        public void bootstrap(AppliedEntry beginning) {}
+        public void bootstrap(AppliedPosition beginning) {}
 
         @Override
         public RulesVersions rules() {

@@ -11,7 +11,7 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.transaction.ClientTransaction;
 import io.lightraft.sql.transaction.TransactionClient;
@@ -90,7 +90,7 @@ class CommitKeyTests {
     void whereOthersHavePushedItOutItIsUnknown() throws SQLException {
         begun().commit(KEY, Deadline.in(LONG), LONG);
         begun().commit(TransactionClient.keyOfCommit("jdbc:2"), Deadline.in(LONG), LONG);
-        try (Writer writer = new Writer(node.machine.file(), ClusterLimits.DEFAULT)) {
+        try (WriteConnection writer = new WriteConnection(node.machine.file(), ClusterLimits.DEFAULT)) {
             writer.execute("DELETE FROM _lightraft_recent_keys WHERE key = 'jdbc:1'");
         }
         assertThat(ask().status()).isEqualTo(Status.UNKNOWN);
@@ -100,9 +100,9 @@ class CommitKeyTests {
     @Test
     void oneThatNeverCameIsKnownNotToHaveOnABusyClusterToo() throws SQLException {
         begun().commit(TransactionClient.keyOfCommit("jdbc:2"), Deadline.in(LONG), LONG);
-        try (Writer writer = new Writer(node.machine.file(), ClusterLimits.DEFAULT)) {
+        try (WriteConnection writer = new WriteConnection(node.machine.file(), ClusterLimits.DEFAULT)) {
             writer.execute("UPDATE _lightraft_recent_keys SET number = 20000, clock_millis = clock_millis - "
-                    + (IdempotencyStore.SHORT_LIFE_MILLIS - 1_000));
+                    + (IdempotencyStore.SHORT_LIFETIME_MILLIS - 1_000));
         }
         assertThat(ask().status()).isEqualTo(Status.GONE);
     }
@@ -130,7 +130,7 @@ class CommitKeyTests {
     void theKeysOfDriversPushOutNobodysAndAreFewAgainAfterARush() throws SQLException {
         List<Statement> any = List.of();
         write(IdempotencyKey.of("order-17", any, false));
-        try (Writer writer = new Writer(node.machine.file(), ClusterLimits.DEFAULT)) {
+        try (WriteConnection writer = new WriteConnection(node.machine.file(), ClusterLimits.DEFAULT)) {
             writer.execute(
                     "INSERT INTO _lightraft_recent_keys WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n"
                             + " WHERE i < 70000) SELECT 'jdbc:' || i, i, '', 1, x'', NULL FROM n");

@@ -18,7 +18,7 @@ import io.lightraft.sql.command.StatementResult.Changed;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.command.StatementResult.Rows;
 import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.sql.table.IdempotencyStore;
 import java.nio.ByteBuffer;
@@ -190,7 +190,7 @@ class IdempotencyTests {
     @Test
     void theOldestAreForgottenBeyondTheirNumber() throws Exception {
         machine.close();
-        try (Writer writer = new Writer(file, ClusterLimits.DEFAULT)) {
+        try (WriteConnection writer = new WriteConnection(file, ClusterLimits.DEFAULT)) {
             writer.execute("UPDATE _lightraft_key_limits SET max_keys = 3");
         }
         open();
@@ -205,7 +205,7 @@ class IdempotencyTests {
         assertThat(apply(write("k2", false, "INSERT INTO t(v) VALUES(2)")).get(0))
                 .hasOnlyElementsOfType(Failed.class);
         machine.close();
-        try (Writer writer = new Writer(file, ClusterLimits.DEFAULT)) {
+        try (WriteConnection writer = new WriteConnection(file, ClusterLimits.DEFAULT)) {
             assertThat(writer.number("SELECT count(*) FROM _lightraft_keys")).isEqualTo(3);
         }
         open();
@@ -257,8 +257,8 @@ class IdempotencyTests {
         String all = "SELECT group_concat(key || number || request_hash || clock_millis || quote(results)) FROM"
                 + " (SELECT * FROM _lightraft_keys ORDER BY key)";
         machine.close();
-        try (Writer mine = new Writer(file, ClusterLimits.DEFAULT);
-                Writer theirs = new Writer(other, ClusterLimits.DEFAULT)) {
+        try (WriteConnection mine = new WriteConnection(file, ClusterLimits.DEFAULT);
+                WriteConnection theirs = new WriteConnection(other, ClusterLimits.DEFAULT)) {
             assertThat(mine.jdbc().queryForObject(all, String.class))
                     .isEqualTo(theirs.jdbc().queryForObject(all, String.class));
         }

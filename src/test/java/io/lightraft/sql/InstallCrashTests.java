@@ -54,7 +54,7 @@ class InstallCrashTests {
             state.apply(List.of(new Log(OLD_INDEX - 1).entry("INSERT INTO t VALUES('old, in the -wal')")));
             ReaderPool readers = new ReaderPool(state, 2);
             Duration soon = Duration.ofSeconds(10);
-            readers.read(Call.ofNode(soon, soon), reader -> null);
+            readers.read(RequestContext.ofNode(soon, soon), reader -> null);
             DurableLog log = log(directory);
             StepByStep.begin();
             Installation.run(directory.resolve("snapshots"), directory.resolve("copy"), SNAPSHOT, state, log);
@@ -86,7 +86,7 @@ class InstallCrashTests {
         }
         try (SqliteStateMachine follower = state(data, "follower");
                 DurableLog log = log(data)) {
-            follower.bootstrap(new StateMachine.AppliedEntry(1, 1, OLD));
+            follower.bootstrap(new StateMachine.AppliedPosition(1, 1, OLD));
             follower.apply(List.of(new Log(1).entry("CREATE TABLE t(a)", "INSERT INTO t VALUES('old')")));
             log.installSnapshot(new SnapshotMetadata(OLD, 1, 1));
             log.append(
@@ -101,7 +101,7 @@ class InstallCrashTests {
     private static String outcome(Path data) throws IOException {
         try (SqliteStateMachine state = state(data, "follower");
                 DurableLog log = log(data)) {
-            StateMachine.AppliedEntry applied = Installation.recover(data.resolve("snapshots"), state, log);
+            StateMachine.AppliedPosition applied = Installation.recover(data.resolve("snapshots"), state, log);
             String rows = Log.run(state, "SELECT group_concat(a, '; ') FROM t").toString();
             assertThat(log.initialHardState().vote()).as("%s", data).isEqualTo(1);
             assertThat(log.initialHardState().term()).isEqualTo(2);
@@ -112,7 +112,7 @@ class InstallCrashTests {
                 return "old";
             }
             assertThat(rows).as("%s", data).contains("[[new]]").doesNotContain("old");
-            assertThat(applied).as("%s", data).isEqualTo(new StateMachine.AppliedEntry(NEW_INDEX, 2, NEW));
+            assertThat(applied).as("%s", data).isEqualTo(new StateMachine.AppliedPosition(NEW_INDEX, 2, NEW));
             assertThat(log.firstIndex()).isEqualTo(NEW_INDEX + 1);
             assertThat(log.lastIndex()).isEqualTo(NEW_INDEX);
             assertThat(log.term(NEW_INDEX)).isEqualTo(2);

@@ -57,8 +57,8 @@ class ReaderPoolTests {
         return new ReadOptions(ReadLevel.NONE, null, timeout);
     }
 
-    private static Call call(Session session, Duration timeout) {
-        return new Call(session, ReadOptions.DEFAULT, Deadline.in(timeout), timeout);
+    private static RequestContext call(Session session, Duration timeout) {
+        return new RequestContext(session, ReadOptions.DEFAULT, Deadline.in(timeout), timeout);
     }
 
     /** Counts rows, and does something at the first. */

@@ -74,7 +74,7 @@ class SessionTransactionsTests {
             }
             return answer;
         };
-        Seen seen = new Seen();
+        Observation seen = new Observation();
         database = new Database(
                 seen,
                 node.readers,
@@ -101,7 +101,7 @@ class SessionTransactionsTests {
     }
 
     /** The cluster as node 1 sees it. */
-    private final class Seen implements Replicator<List<StatementResult>> {
+    private final class Observation implements Replicator<List<StatementResult>> {
         @Override
         public CompletableFuture<List<StatementResult>> propose(byte[] command, Duration timeout) {
             return node.propose(command, timeout);

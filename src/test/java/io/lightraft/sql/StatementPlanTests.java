@@ -96,7 +96,7 @@ class StatementPlanTests {
         while (at < plan.size()) {
             Step step = plan.next(at, session);
             String mode = step.mode() == Mode.EACH ? "" : step.mode() == Mode.ATOMIC ? "**" : "*";
-            steps.add(step.how().name().toLowerCase() + " " + step.statements().size() + mode);
+            steps.add(step.kind().name().toLowerCase() + " " + step.statements().size() + mode);
             session.follow(step);
             at += step.statements().size();
         }

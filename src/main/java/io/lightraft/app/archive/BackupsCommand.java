@@ -144,8 +144,8 @@ public final class BackupsCommand {
 
     private int around(Place place, List<Branch> branches, long millis) throws IOException {
         Branch branch = branches.stream()
-                .filter(each -> each.reachesUpTo(millis) > 0)
-                .max(Comparator.comparing((Branch each) -> each.reachesUpTo(millis))
+                .filter(each -> each.lastWriteMillisAtOrBefore(millis) > 0)
+                .max(Comparator.comparing((Branch each) -> each.lastWriteMillisAtOrBefore(millis))
                         .thenComparing(Branch::id))
                 .orElseThrow(() -> new IOException("the log at " + place + " begins later than " + time(millis)));
         List<StatementSearch.Line> lines = StatementSearch.around(place, branch, millis);

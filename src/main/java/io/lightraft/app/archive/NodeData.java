@@ -5,7 +5,7 @@ import io.lightraft.config.ClusterConfig;
 import io.lightraft.config.DriverConfig;
 import io.lightraft.config.NodeConfig;
 import io.lightraft.config.StartupException;
-import io.lightraft.node.api.state.StateMachine.AppliedEntry;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.snapshot.QuorumRecovery;
 import io.lightraft.node.snapshot.SnapshotFiles;
 import io.lightraft.sql.state.DatabaseCopies;
@@ -42,7 +42,7 @@ record NodeData(ClusterConfig cluster, NodeConfig node) {
         DatabaseCopies.delete(file);
         try {
             RestoredState restored = restoring.to(file);
-            AppliedEntry first = QuorumRecovery.alone(restored.index(), restored.term(), node.member());
+            AppliedPosition first = QuorumRecovery.alone(restored.index(), restored.term(), node.member());
             try (DetachedState state = DetachedState.open(file)) {
                 state.begin(first, UUID.randomUUID());
             }
@@ -54,11 +54,12 @@ record NodeData(ClusterConfig cluster, NodeConfig node) {
         }
     }
 
-    private void install(Path file, AppliedEntry first) throws IOException {
+    private void install(Path file, AppliedPosition first) throws IOException {
         DriverConfig driver = cluster.driver();
         LogIdentity identity = new LogIdentity(cluster.name(), Integer.toString(node.index()));
         try (DurableLog log = DurableLog.openOffline(driver.log(node.index()), identity);
-                SqliteStateMachine state = SqliteStateMachine.open(driver.database(node.index()), cluster.seed())) {
+                SqliteStateMachine state =
+                        SqliteStateMachine.open(driver.database(node.index()), cluster.initialLimits())) {
             QuorumRecovery.install(SnapshotFiles.open(driver.snapshots(node.index())), log, state, file, first);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -45,7 +45,7 @@ public record BackupMeters(ContinuousBackup backup) implements MeterBinder {
             String description,
             ToDoubleFunction<BackupStatus> value) {
         Gauge.builder(name, () -> {
-                    BackupStatus status = backup.knowsBest() ? backup.status() : null;
+                    BackupStatus status = backup.shouldRaiseAlarms() ? backup.status() : null;
                     return status == null ? Double.NaN : value.applyAsDouble(status);
                 })
                 .baseUnit(unit)

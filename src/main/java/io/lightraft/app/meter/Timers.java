@@ -1,6 +1,6 @@
 package io.lightraft.app.meter;
 
-import io.lightraft.node.api.Durations;
+import io.lightraft.node.api.DurationStats;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -8,17 +8,17 @@ import io.micrometer.core.instrument.TimeGauge;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Publishes {@link Durations} as three metrics: {@code NAME_seconds_count}, {@code NAME_seconds_sum}, {@code
+ * Publishes {@link DurationStats} as three metrics: {@code NAME_seconds_count}, {@code NAME_seconds_sum}, {@code
  * NAME_max_seconds}.
  */
 record Timers(MeterRegistry registry) {
 
-    void show(String name, Tags tags, String description, Durations durations) {
-        FunctionTimer.builder(name, durations, Durations::count, Durations::totalNanos, TimeUnit.NANOSECONDS)
+    void show(String name, Tags tags, String description, DurationStats durations) {
+        FunctionTimer.builder(name, durations, DurationStats::count, DurationStats::totalNanos, TimeUnit.NANOSECONDS)
                 .tags(tags)
                 .description(description)
                 .register(registry);
-        TimeGauge.builder(name + ".max", durations, TimeUnit.NANOSECONDS, Durations::longestNanos)
+        TimeGauge.builder(name + ".max", durations, TimeUnit.NANOSECONDS, DurationStats::longestNanos)
                 .tags(tags)
                 .description(description + "; the longest of the last minute or two")
                 .register(registry);

@@ -70,13 +70,13 @@ public final class RecoverCommand {
                         + quarantine + " first");
             }
             try (SqliteStateMachine state =
-                    SqliteStateMachine.open(node.database(), node.cluster().seed())) {
+                    SqliteStateMachine.open(node.database(), node.cluster().initialLimits())) {
                 QuorumRecovery recovery = new QuorumRecovery(
                         log,
                         SnapshotFiles.open(driver.snapshots(node.index())),
                         state,
                         state,
-                        SqliteStateMachine::carryOn);
+                        SqliteStateMachine::recoverCopy);
                 if (recovery.isDone(node.node().member())) {
                     out.println("node " + node.index() + " is the only voter already. Start it; other nodes "
                             + (addThemselves ? "add themselves." : "are added with POST /admin/members."));

@@ -73,8 +73,9 @@ public final class Archive {
         place.list(prefix, archive::add);
         archive.folders.values().stream()
                 .map(folder -> folder.name)
-                .filter(name -> name.before() != null)
-                .forEach(name -> archive.continuedUpTo.merge(String.valueOf(name.before()), name.behind(), Math::max));
+                .filter(name -> name.parentId() != null)
+                .forEach(name ->
+                        archive.continuedUpTo.merge(String.valueOf(name.parentId()), name.parentIndex(), Math::max));
         return archive;
     }
 
@@ -129,7 +130,7 @@ public final class Archive {
      */
     public Optional<Branch> find(String text) {
         return Optional.ofNullable(FolderName.parse(text))
-                .filter(name -> name.before() != null || folders.containsKey(name.id()))
+                .filter(name -> name.parentId() != null || folders.containsKey(name.id()))
                 .map(this::branch);
     }
 
@@ -141,8 +142,8 @@ public final class Archive {
         long upTo = Long.MAX_VALUE;
         for (Folder folder = last; folder != null && seen.add(folder.name.id()); ) {
             parts.addFirst(part(folder, upTo));
-            upTo = Math.min(upTo, folder.name.behind());
-            folder = folders.get(String.valueOf(folder.name.before()));
+            upTo = Math.min(upTo, folder.name.parentIndex());
+            folder = folders.get(String.valueOf(folder.name.parentId()));
         }
         return new Branch(
                 last.name,

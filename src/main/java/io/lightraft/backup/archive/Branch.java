@@ -47,12 +47,12 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
     }
 
     /** This branch, continued in another folder. */
-    public Branch in(FolderName next) {
+    public Branch continuedIn(FolderName next) {
         return new Branch(next, pieces, copies, proofs, bytes);
     }
 
     /** Returns the last index that can be read without a gap from {@code first} on, or {@code first - 1}. */
-    public long reachesFrom(long first) {
+    public long lastContiguousIndex(long first) {
         long next = first;
         for (PieceName piece : piecesFrom(first)) {
             next = piece.last() + 1;
@@ -180,7 +180,7 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
      * Returns the approximate time of the last write at or before the given time. A single wrong timestamp earlier in
      * the log has no effect.
      */
-    public long reachesUpTo(long millis) {
+    public long lastWriteMillisAtOrBefore(long millis) {
         PieceName piece = last(pieces, each -> each.earliestMillis() > 0 && each.earliestMillis() <= millis);
         CopyName copy = last(copies, each -> each.clockMillis() <= millis);
         if (piece == null || copy != null && copy.index() > piece.last()) {
@@ -194,7 +194,7 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
     }
 
     /** Returns the last piece with writes up to the given time, but only if it also has later writes. */
-    public Optional<PieceName> across(long millis) {
+    public Optional<PieceName> pieceSpanning(long millis) {
         return Optional.ofNullable(last(pieces, each -> each.earliestMillis() > 0 && each.earliestMillis() <= millis))
                 .filter(piece -> piece.latestMillis() > millis);
     }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * The name of a backup folder, such as {@code 20261222T182900Z-5f0c9a1e}: its creation time and a random part. A folder
  * that continues that one after entry 1234 has the suffix {@code _20261222T182900Z-5f0c9a1e_1234}.
  *
- * @param before the id of the folder that this one continues, or null
- * @param behind the last index of that folder that also belongs to this history
+ * @param parentId the id of the folder that this one continues, or null
+ * @param parentIndex the last index of that folder that also belongs to this history
  */
-public record FolderName(String id, @Nullable String before, long behind) {
+public record FolderName(String id, @Nullable String parentId, long parentIndex) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -60,6 +60,6 @@ public record FolderName(String id, @Nullable String before, long behind) {
 
     @Override
     public String toString() {
-        return before == null ? id : id + "_" + before + "_" + behind;
+        return parentId == null ? id : id + "_" + parentId + "_" + parentIndex;
     }
 }

@@ -22,9 +22,9 @@ public final class History implements AutoCloseable {
 
     private static final int READ_AHEAD = 3;
 
-    private record Read(Piece piece, HistoryDigest after) {}
+    private record LoadedPiece(Piece piece, HistoryDigest after) {}
 
-    private record Ahead(PieceName name, Future<Read> read) {}
+    private record Prefetch(PieceName name, Future<LoadedPiece> read) {}
 
     private final Place place;
     private final Branch branch;
@@ -33,11 +33,11 @@ public final class History implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    private final Deque<Ahead> ahead = new ArrayDeque<>();
+    private final Deque<Prefetch> ahead = new ArrayDeque<>();
     private final Set<PieceName> unusable = new HashSet<>();
     private final long termBefore;
 
-    private Deque<PieceName> way = new ArrayDeque<>();
+    private Deque<PieceName> plannedPieces = new ArrayDeque<>();
     private long next;
 
     /** The digest up to the last entry that was returned; null before the first piece. */
@@ -60,11 +60,13 @@ public final class History implements AutoCloseable {
      */
     public @Nullable Piece next() throws IOException {
         while (true) {
-            for (PieceName name = way.poll(); name != null; name = ahead.size() < READ_AHEAD ? way.poll() : null) {
+            for (PieceName name = plannedPieces.poll();
+                    name != null;
+                    name = ahead.size() < READ_AHEAD ? plannedPieces.poll() : null) {
                 PieceName wanted = name;
-                ahead.add(new Ahead(wanted, readers.submit(() -> read(wanted))));
+                ahead.add(new Prefetch(wanted, readers.submit(() -> read(wanted))));
             }
-            Ahead first = ahead.poll();
+            Prefetch first = ahead.poll();
             if (first == null) {
                 refuseGap();
                 return null;
@@ -79,9 +81,9 @@ public final class History implements AutoCloseable {
     }
 
     /** Returns those entries of a piece that were not returned yet, or null if the piece can't be used. */
-    private @Nullable Piece newEntries(Ahead piece) throws IOException {
+    private @Nullable Piece newEntries(Prefetch piece) throws IOException {
         try {
-            Read read = piece.read().get();
+            LoadedPiece read = piece.read().get();
             List<Entry> entries = read.piece().entries();
             List<Entry> earlier = entries.subList(0, (int) (next - read.piece().first()));
             HistoryDigest before = HistoryDigest.of(read.piece().before());
@@ -116,7 +118,7 @@ public final class History implements AutoCloseable {
     private void plan() {
         ahead.forEach(piece -> piece.read().cancel(true));
         ahead.clear();
-        way = new ArrayDeque<>(branch.piecesFrom(next, piece -> !unusable.contains(piece)));
+        plannedPieces = new ArrayDeque<>(branch.piecesFrom(next, piece -> !unusable.contains(piece)));
     }
 
     private void refuseGap() throws IOException {
@@ -128,14 +130,14 @@ public final class History implements AutoCloseable {
         }
     }
 
-    private Read read(PieceName name) throws IOException {
+    private LoadedPiece read(PieceName name) throws IOException {
         Piece piece = name.read(place);
         HistoryDigest after = piece.after();
         PieceName ofContent = piece.name(name.folder(), after, name.loads());
         if (!ofContent.equals(name)) {
             throw new IOException(name.path() + " has the content of " + ofContent);
         }
-        return new Read(piece, after);
+        return new LoadedPiece(piece, after);
     }
 
     @Override

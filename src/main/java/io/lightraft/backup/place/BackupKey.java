@@ -41,19 +41,19 @@ final class BackupKey {
         try (InputStream in = Files.newInputStream(file)) {
             content = in.readNBytes(MAX_LENGTH + 1);
         } catch (NoSuchFileException e) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     "there is no key file " + file.toAbsolutePath() + ". Backups are read with the key that they were"
                             + " written with; for new ones this makes a key: openssl rand -hex 32 > " + file,
                     e);
         } catch (IOException e) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     "the user " + System.getProperty("user.name") + " can't read the key file " + file.toAbsolutePath()
                             + ": " + e.getMessage(),
                     e);
         }
         byte[] secret = withoutWhiteSpace(content);
         if (secret.length < MIN_LENGTH || content.length > MAX_LENGTH) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     "the key file " + file.toAbsolutePath() + " has "
                             + (content.length > MAX_LENGTH ? "more than " + MAX_LENGTH : secret.length)
                             + " characters, and a key needs " + MIN_LENGTH + " at least and " + MAX_LENGTH

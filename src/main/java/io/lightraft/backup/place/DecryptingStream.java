@@ -81,7 +81,7 @@ final class DecryptingStream extends InputStream {
             limit = cipher.next(encrypted, length, last, frame);
             ended = last;
         } catch (IOException e) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     described + " is damaged or has been given another name: it is not what was written there", e);
         }
     }

@@ -79,26 +79,26 @@ final class EncryptedPlace implements Place {
         String piece = name + " in " + place;
         if (key == null) {
             if (encrypted) {
-                throw PlaceException.lasting(
+                throw PlaceException.permanent(
                         piece + " is encrypted: name the key file that it was written with (keyFile)", null);
             }
             in.unread(head);
             return in;
         }
         if (!encrypted) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     piece + " is not encrypted, or not by this release, though there is a key file. To read it, name no"
                             + " keyFile; to encrypt from now on, begin in a new place",
                     null);
         }
         if (head.length < HEAD) {
-            throw PlaceException.lasting(piece + " is damaged: it breaks off in its first bytes", null);
+            throw PlaceException.permanent(piece + " is damaged: it breaks off in its first bytes", null);
         }
         ByteBuffer rest = ByteBuffer.wrap(head, MARK.length, HEAD - MARK.length);
         byte[] fingerprint = new byte[BackupKey.FINGERPRINT_BYTES];
         rest.get(fingerprint);
         if (!Arrays.equals(fingerprint, key.fingerprint())) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     piece + " is encrypted with another key (" + BackupKey.describe(fingerprint) + ") than that of "
                             + key + ": name the key file that it was written with",
                     null);

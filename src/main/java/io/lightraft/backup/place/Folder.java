@@ -33,7 +33,7 @@ final class Folder implements Place {
     static final String UNFINISHED = ".unfinished";
 
     private static final int BUFFER = 1 << 16;
-    private static final Duration FORGOTTEN = Duration.ofDays(1);
+    private static final Duration TEMPORARY_FILE_LIFETIME = Duration.ofDays(1);
 
     private final String asWritten;
     private final Path folder;
@@ -115,7 +115,9 @@ final class Folder implements Place {
                 try {
                     // A file server may have folders of its own here.
                     if (Files.isRegularFile(file)
-                            && Files.getLastModifiedTime(file).toInstant().isBefore(now.minus(FORGOTTEN))) {
+                            && Files.getLastModifiedTime(file)
+                                    .toInstant()
+                                    .isBefore(now.minus(TEMPORARY_FILE_LIFETIME))) {
                         Files.deleteIfExists(file);
                     }
                 } catch (IOException e) {

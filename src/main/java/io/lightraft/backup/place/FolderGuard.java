@@ -51,16 +51,16 @@ final class FolderGuard {
             if (isMountPoint()) {
                 wasMounted = true;
             } else if (wasMounted) {
-                throw PlaceException.lasting(
+                throw PlaceException.permanent(
                         "the disk of " + folder.toAbsolutePath() + " is not mounted any more: mount it again", null);
             }
         } catch (NoSuchFileException e) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     "there is no folder " + folder.toAbsolutePath()
                             + ". If it is on a disk or file server of its own, mount that, else create the folder",
                     e);
         } catch (NotDirectoryException e) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     folder.toAbsolutePath() + " is a file, and backups need a folder: name another one", e);
         } catch (IOException e) {
             throw explain("reached", e);
@@ -86,7 +86,7 @@ final class FolderGuard {
         }
         String what = folder.toAbsolutePath() + " can't be " + use + ": ";
         if (failure instanceof AccessDeniedException denied) {
-            return PlaceException.lasting(
+            return PlaceException.permanent(
                     what + "the user " + System.getProperty("user.name") + " has no permission for " + denied.getFile(),
                     failure);
         }

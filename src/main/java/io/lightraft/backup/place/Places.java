@@ -29,7 +29,7 @@ public final class Places {
      */
     public static Place openLate(PlaceSettings settings) throws IOException {
         String to = settings.to().strip();
-        if (S3Place.isMeant(to)) {
+        if (S3Place.isS3Url(to)) {
             S3Place.check(settings, System.getenv());
         } else {
             folder(to).close();
@@ -45,7 +45,7 @@ public final class Places {
     public static Place open(PlaceSettings settings, Map<String, String> environment) throws IOException {
         BackupKey key = settings.keyFile() == null ? null : BackupKey.read(settings.keyFile());
         String to = settings.to().strip();
-        Place place = S3Place.isMeant(to) ? S3Place.open(settings, environment) : folder(to);
+        Place place = S3Place.isS3Url(to) ? S3Place.open(settings, environment) : folder(to);
         return new EncryptedPlace(place, key);
     }
 
@@ -55,10 +55,10 @@ public final class Places {
 
     private static Place folder(String to) throws IOException {
         if (to.isEmpty()) {
-            throw PlaceException.lasting("no place for backups is named: give a folder, or s3://BUCKET/PREFIX", null);
+            throw PlaceException.permanent("no place for backups is named: give a folder, or s3://BUCKET/PREFIX", null);
         }
         if (to.contains("://") && !isFile(to)) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     "backups can't go to " + to.replaceFirst(":.*", "")
                             + "://…: give a folder, or s3://BUCKET/PREFIX with"
                             + " the address of the store as its endpoint",
@@ -75,7 +75,7 @@ public final class Places {
             String rest = to.substring(FILE.length()).replaceFirst("^//(localhost)?(?=/)", "");
             return rest.contains("%") ? Path.of(URI.create(FILE + "//" + rest)) : Path.of(rest);
         } catch (IllegalArgumentException e) { // includes InvalidPathException
-            throw PlaceException.lasting(to + " is no path of a folder: " + e.getMessage(), e);
+            throw PlaceException.permanent(to + " is no path of a folder: " + e.getMessage(), e);
         }
     }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class Restore {
 
     /** How many entries are applied in one transaction. */
-    private static final int ENTRIES_AT_ONCE = 1000;
+    private static final int MAX_ENTRIES_PER_TRANSACTION = 1000;
 
     private record Start(Branch branch, CopyName copy) {}
 
@@ -117,7 +117,7 @@ public final class Restore {
                     + (branches.isEmpty() ? "" : "; /admin/backup of the cluster says why"));
         }
         List<Branch> usable = branches.stream()
-                .filter(branch -> branch.copies().stream().anyMatch(target::isBehind))
+                .filter(branch -> branch.copies().stream().anyMatch(target::includes))
                 .toList();
         if (usable.isEmpty()) {
             CopyName first = all.stream()
@@ -130,7 +130,7 @@ public final class Restore {
         return usable.stream()
                 .filter(branch -> branch.id().equals(chosen))
                 .flatMap(branch ->
-                        branch.copies().stream().filter(target::isBehind).map(copy -> new Start(branch, copy)))
+                        branch.copies().stream().filter(target::includes).map(copy -> new Start(branch, copy)))
                 .sorted(Comparator.comparing(Start::copy, target.newestLast()).reversed())
                 .toList();
     }
@@ -139,7 +139,7 @@ public final class Restore {
     private String nearest(List<Branch> branches, Target target) throws IOException {
         Map<String, Long> nearness = new TreeMap<>();
         for (Branch branch : branches) {
-            PieceName across = branch.across(target.millis()).orElse(null);
+            PieceName across = branch.pieceSpanning(target.millis()).orElse(null);
             nearness.put(
                     branch.id(),
                     across == null || branches.size() == 1 ? target.nearness(branch) : lastClock(across, target));
@@ -177,7 +177,7 @@ public final class Restore {
     private void noteOthers(List<Branch> branches, Branch chosen, Target target) {
         List<String> others = branches.stream()
                 .filter(branch -> !branch.id().equals(chosen.id()))
-                .filter(branch -> branch.copies().stream().anyMatch(target::isBehind)
+                .filter(branch -> branch.copies().stream().anyMatch(target::includes)
                         && (target.millis() == Long.MAX_VALUE || branch.latestMillis() >= target.millis()))
                 .map(branch -> branch.id() + " (up to " + time(branch.latestMillis()) + ")")
                 .toList();
@@ -196,7 +196,7 @@ public final class Restore {
         Branch branch = start.branch();
         try (DetachedState state = DetachedState.open(file);
                 History history = new History(place, branch, copy)) {
-            long last = Math.min(target.index(), branch.reachesFrom(copy.index() + 1));
+            long last = Math.min(target.index(), branch.lastContiguousIndex(copy.index() + 1));
             long reached = copy.index();
             long clockMillis = start.copy().clockMillis();
             boolean isBeyond = false;
@@ -228,8 +228,8 @@ public final class Restore {
     }
 
     private static void apply(List<Entry> entries, DetachedState state, LongConsumer applied) throws IOException {
-        for (int from = 0; from < entries.size(); from += ENTRIES_AT_ONCE) {
-            List<Entry> some = entries.subList(from, Math.min(entries.size(), from + ENTRIES_AT_ONCE));
+        for (int from = 0; from < entries.size(); from += MAX_ENTRIES_PER_TRANSACTION) {
+            List<Entry> some = entries.subList(from, Math.min(entries.size(), from + MAX_ENTRIES_PER_TRANSACTION));
             state.apply(some.stream()
                     .map(entry -> CommittedEntry.of(entry, entry.type() != EntryType.NORMAL))
                     .toList());
@@ -240,7 +240,7 @@ public final class Restore {
     /** Returns the entries of a piece up to the first one beyond the target, which is excluded. */
     private List<Entry> wanted(Branch branch, Piece piece, Target target) throws IOException {
         for (int i = 0; i < piece.entries().size(); i++) {
-            if (target.isBefore(piece.entries().get(i))) {
+            if (target.excludes(piece.entries().get(i))) {
                 noteWrongClocks(branch, piece, piece.entries().get(i), target);
                 return piece.entries().subList(0, i);
             }
@@ -283,7 +283,7 @@ public final class Restore {
         } else if (Piece.clockMillis(beyond) > System.currentTimeMillis()) {
             remarks.add("A clock was ahead: entry " + beyond.index() + " is dated " + time(Piece.clockMillis(beyond))
                     + ", which is still to come. This is the state before it; --index "
-                    + branch.reachesFrom(beyond.index())
+                    + branch.lastContiguousIndex(beyond.index())
                     + " has all that was saved.");
         }
     }

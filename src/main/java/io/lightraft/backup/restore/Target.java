@@ -24,7 +24,7 @@ public record Target(long index, long millis) {
         return new Target(Long.MAX_VALUE, millis);
     }
 
-    boolean isBehind(CopyName copy) {
+    boolean includes(CopyName copy) {
         return copy.index() <= index && copy.clockMillis() <= millis;
     }
 
@@ -42,20 +42,20 @@ public record Target(long index, long millis) {
     /** Scores how close a branch comes to this target; higher is better. Timestamps in the future are ignored. */
     long nearness(Branch branch) {
         return index == Long.MAX_VALUE
-                ? branch.reachesUpTo(Math.min(millis, System.currentTimeMillis()))
+                ? branch.lastWriteMillisAtOrBefore(Math.min(millis, System.currentTimeMillis()))
                 : Math.min(index, reached(branch));
     }
 
     /** Returns the highest index that the log reaches from any copy at or before this target. */
     private long reached(Branch branch) {
         return branch.copies().stream()
-                .filter(this::isBehind)
-                .mapToLong(copy -> branch.reachesFrom(copy.index() + 1))
+                .filter(this::includes)
+                .mapToLong(copy -> branch.lastContiguousIndex(copy.index() + 1))
                 .max()
                 .orElse(0);
     }
 
-    boolean isBefore(Entry entry) {
+    boolean excludes(Entry entry) {
         return entry.index() > index || Piece.clockMillis(entry) > millis;
     }
 }

@@ -41,7 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ContinuousBackup implements AutoCloseable {
 
     /** The path at which a leader reports to other nodes, see {@link #handle}. */
-    public static final String QUESTION = "/raft/backup";
+    public static final String REPORT_PATH = "/raft/backup";
 
     private static final Logger logger = LoggerFactory.getLogger(ContinuousBackup.class);
     private static final JsonMapper JSON = new JsonMapper();
@@ -54,7 +54,7 @@ public final class ContinuousBackup implements AutoCloseable {
     private static final int SHORT_READ_BYTES = 1 << 16;
 
     /** After this long without a report, assume that no node runs the backup. A new leader would report sooner. */
-    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * The leader's report to another node, sent once a second.
@@ -184,7 +184,7 @@ public final class ContinuousBackup implements AutoCloseable {
         }
         reportedNanos = System.nanoTime();
         Progress progress = leader.state().progress();
-        keptIndex = progress == null ? keptIndex : progress.provingIndex() - 1;
+        keptIndex = progress == null ? keptIndex : progress.matchIndex() - 1;
         CopyOrder own = copies.orderFor(nodeId);
         if (own != null) {
             maker.make(own);
@@ -239,11 +239,11 @@ public final class ContinuousBackup implements AutoCloseable {
     /** Returns the state of the backup, or null while no leader has reported it. Thread-safe. */
     public @Nullable BackupStatus status() {
         if (!saves()) {
-            return isForgotten() ? BackupStatus.silent(place.toString(), reported, silence()) : reported;
+            return isLeaderSilent() ? BackupStatus.silent(place.toString(), reported, silence()) : reported;
         }
         SavingLeader.State now = leader.state();
         Progress progress = now.progress();
-        CopySchedule.Newest copy = now.copy();
+        CopySchedule.NewestCopy copy = now.copy();
         return new BackupStatus(
                 place.toString(),
                 nodeId,
@@ -296,8 +296,8 @@ public final class ContinuousBackup implements AutoCloseable {
     }
 
     /** Whether this node has had no report from a saving leader for a while. */
-    private boolean isForgotten() {
-        return silence().compareTo(MAX_SILENCE) > 0;
+    private boolean isLeaderSilent() {
+        return silence().compareTo(REPORT_TIMEOUT) > 0;
     }
 
     private Duration silence() {
@@ -305,8 +305,8 @@ public final class ContinuousBackup implements AutoCloseable {
     }
 
     /** Whether this node should raise the backup's alarms: it saves the log, or it hears from no node that does. */
-    public boolean knowsBest() {
-        return saves() || isForgotten();
+    public boolean shouldRaiseAlarms() {
+        return saves() || isLeaderSilent();
     }
 
     /** Asks for a copy of the database to be made soon. Has an effect on the leader. */

@@ -24,7 +24,7 @@ final class CopyDispatcher {
     private record Assignment(CopyOrder order, int nodeId, Pause longest) {}
 
     private final int self;
-    private volatile @Nullable Assignment given;
+    private volatile @Nullable Assignment assignment;
     private Pause silence = Pause.NONE;
     private int attempts;
 
@@ -35,17 +35,17 @@ final class CopyDispatcher {
     /** Returns the node's current order, or null if it has none. Thread-safe. */
     @Nullable
     CopyOrder orderFor(int nodeId) {
-        Assignment now = given;
+        Assignment now = assignment;
         return now != null && now.nodeId() == nodeId ? now.order() : null;
     }
 
     boolean isWaiting() {
-        return given != null;
+        return assignment != null;
     }
 
-    void give(CopyOrder order, ReplicaStatus status, Instant now) {
+    void assign(CopyOrder order, ReplicaStatus status, Instant now) {
         List<Integer> nodes = nodes(status);
-        given = new Assignment(order, nodes.get(attempts % nodes.size()), new Pause(now, MAX_DURATION));
+        assignment = new Assignment(order, nodes.get(attempts % nodes.size()), new Pause(now, MAX_DURATION));
         silence = new Pause(now, TIMEOUT);
     }
 
@@ -70,7 +70,7 @@ final class CopyDispatcher {
      */
     @Nullable
     CopyReport checkReport(@Nullable CopyReport report, Instant now) {
-        Assignment waiting = given;
+        Assignment waiting = assignment;
         if (waiting == null) {
             return null;
         }
@@ -89,17 +89,17 @@ final class CopyDispatcher {
                         .failed("node " + waiting.nodeId() + " was asked for a copy, and "
                                 + (hangs ? "has not been done with it for a day" : "does not answer"));
         attempts = end.failure() == null && end.doubt() == null ? 0 : attempts + 1;
-        given = null;
+        assignment = null;
         return end;
     }
 
     /** Returns the node that has the current order, or this node if there is no order. */
     int node() {
-        Assignment now = given;
+        Assignment now = assignment;
         return now == null ? self : now.nodeId();
     }
 
     void forget() {
-        given = null;
+        assignment = null;
     }
 }

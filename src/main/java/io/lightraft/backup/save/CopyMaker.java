@@ -28,7 +28,7 @@ final class CopyMaker implements AutoCloseable {
     private static final long POLL_MILLIS = 50;
 
     /** How long this node may take to catch up. If it lags for longer, another node should make the copy. */
-    private static final Duration CATCH_UP = Duration.ofMinutes(1);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(1);
 
     /**
      * How long to wait after taking a copy before trusting it. Nodes compare their state once a second, and a
@@ -115,7 +115,7 @@ final class CopyMaker implements AutoCloseable {
     private void awaitApplied(long index) throws IOException {
         long start = System.nanoTime();
         while (source.log().appliedIndex() < index) {
-            if (System.nanoTime() - start > CATCH_UP.toNanos()) {
+            if (System.nanoTime() - start > CATCH_UP_TIMEOUT.toNanos()) {
                 throw new IOException("this node lags behind: it has not applied entry " + index + " yet");
             }
             pause(POLL_MILLIS);

@@ -19,11 +19,11 @@ final class CopySchedule {
      *
      * @param madeAt the time of the last write in it
      */
-    record Newest(long index, Instant madeAt, BackupOrigin origin) {}
+    record NewestCopy(long index, Instant madeAt, BackupOrigin origin) {}
 
-    private final Retries copying = new Retries(Duration.ofMinutes(1), Duration.ofHours(1));
-    private final Retries proving = new Retries(Duration.ofMinutes(10), Duration.ofDays(1));
-    private @Nullable Newest newest;
+    private final Backoff copying = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1));
+    private final Backoff proving = new Backoff(Duration.ofMinutes(10), Duration.ofDays(1));
+    private @Nullable NewestCopy newest;
     private boolean asked;
 
     /** Runs until the last proof is too old. Even an unchanged copy needs new proofs, as a disk may lose data. */
@@ -34,7 +34,7 @@ final class CopySchedule {
      *
      * @param provenAt when a trial restore last matched this copy; null if never
      */
-    void branchIs(@Nullable Newest copyThere, @Nullable Instant provenAt, Instant now) {
+    void resetForBranch(@Nullable NewestCopy copyThere, @Nullable Instant provenAt, Instant now) {
         newest = copyThere;
         proven = provenAt == null ? Pause.NONE : new Pause(provenAt, MAX_AGE);
         copying.reset();
@@ -43,7 +43,7 @@ final class CopySchedule {
     }
 
     @Nullable
-    Newest newest() {
+    NewestCopy newest() {
         return newest;
     }
 
@@ -53,7 +53,7 @@ final class CopySchedule {
         copying.reset();
     }
 
-    void made(Newest copy) {
+    void recordCopy(NewestCopy copy) {
         newest = copy;
         asked = false;
         proven = Pause.NONE;
@@ -89,7 +89,7 @@ final class CopySchedule {
      */
     @Nullable
     String reason(Instant now, BackupOrigin here, long savedIndex, long loadIndex, Duration perEntry) {
-        Newest last = newest;
+        NewestCopy last = newest;
         if (!copying.areDue(now)) {
             return null;
         }

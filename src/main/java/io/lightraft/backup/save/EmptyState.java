@@ -2,7 +2,7 @@ package io.lightraft.backup.save;
 
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.place.api.Place;
-import io.lightraft.node.api.state.StateMachine.AppliedEntry;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.membership.ClusterBootstrap;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.file.ClusterLimits;
@@ -34,7 +34,8 @@ record EmptyState(Path directory, ClusterLimits limits) {
         try {
             try (SqliteStateMachine state = SqliteStateMachine.open(file, limits)) {
                 // A restore ignores the membership, so any will do.
-                state.bootstrap(new AppliedEntry(INDEX, ClusterBootstrap.FIRST_TERM, ConfState.ofVoters(List.of(1L))));
+                state.bootstrap(
+                        new AppliedPosition(INDEX, ClusterBootstrap.FIRST_TERM, ConfState.ofVoters(List.of(1L))));
             }
             new CopyUpload(place, origin, folder).store(file, clockMillis);
         } finally {

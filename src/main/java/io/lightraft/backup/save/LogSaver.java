@@ -48,7 +48,7 @@ final class LogSaver {
      * @param branch the branch as it was when chosen, without its pieces: there may be hundreds of thousands
      * @param branchBegins the branch has all entries after this index
      * @param savedIndex the index up to which the log is saved
-     * @param provingIndex the log must be kept from this index on, so that the next leader can verify that its log
+     * @param matchIndex the log must be kept from this index on, so that the next leader can verify that its log
      *     continues the branch
      * @param loadIndex an index at or soon after the last load of a whole database; 0 if there was none
      * @param warning something that an operator should look into, or null
@@ -57,7 +57,7 @@ final class LogSaver {
             Branch branch,
             long branchBegins,
             long savedIndex,
-            long provingIndex,
+            long matchIndex,
             long loadIndex,
             @Nullable String warning) {}
 
@@ -173,7 +173,7 @@ final class LogSaver {
                 before.branch(),
                 before.branchBegins(),
                 piece.last(),
-                hasCommand(entries) ? piece.first() : before.provingIndex(),
+                hasCommand(entries) ? piece.first() : before.matchIndex(),
                 isLoad ? piece.last() : before.loadIndex(),
                 before.warning());
         return progress;
@@ -196,14 +196,14 @@ final class LogSaver {
             if (last.last() > applied && !isCatchUpOver()) {
                 return null;
             }
-            long proving = last.last() <= applied ? provingIndex(branch, last) : 0;
+            long proving = last.last() <= applied ? matchIndex(branch, last) : 0;
             if (proving > 0) {
                 digest = last.after();
                 boolean isOwn = folder.id().equals(own) && !archive.isContinued(folder);
                 FolderName next = isOwn ? folder : folder.next(clock.get(), last.last());
                 logger.info("the backup goes on in folder {} of {}, behind index {}", next, place, last.last());
                 return new Progress(
-                        branch.in(next).withoutPieces(),
+                        branch.continuedIn(next).withoutPieces(),
                         branch.pieces().get(0).first() - 1,
                         last.last(),
                         proving,
@@ -227,7 +227,7 @@ final class LogSaver {
      *
      * @param recent the folders created recently
      */
-    boolean hasCompany(Archive recent) throws IOException {
+    boolean isCloneSaving(Archive recent) throws IOException {
         Progress now = progress;
         if (now == null || now.warning() != null) {
             return false;
@@ -235,12 +235,12 @@ final class LogSaver {
         FolderName folder = now.branch().folder();
         for (FolderName other : recent.newestFirst()) {
             boolean isLater =
-                    other.begun().isAfter(folder.begun()) && !other.id().equals(folder.before());
+                    other.begun().isAfter(folder.begun()) && !other.id().equals(folder.parentId());
             Branch branch = recent.branch(other);
             Piece last = isLater ? lastPiece(branch) : null;
             if (last != null
                     && last.origin().isSameCluster(origin.get())
-                    && (last.last() > log.appliedIndex() || provingIndex(branch, last) == 0)) {
+                    && (last.last() > log.appliedIndex() || matchIndex(branch, last) == 0)) {
                 return true;
             }
         }
@@ -316,7 +316,7 @@ final class LogSaver {
      *
      * @return the first index compared, or 0 if this log has different entries or no longer has them
      */
-    private long provingIndex(Branch branch, Piece last) throws IOException {
+    private long matchIndex(Branch branch, Piece last) throws IOException {
         for (Piece piece = last; piece != null; piece = lastPiece(branch, piece.first())) {
             long first = Math.max(piece.first(), log.firstIndex());
             if (first > piece.last()) {

@@ -8,7 +8,7 @@ import io.lightraft.backup.archive.FolderName;
 import io.lightraft.backup.archive.Proof;
 import io.lightraft.backup.place.api.Place;
 import io.lightraft.backup.place.api.PlaceException;
-import io.lightraft.backup.save.CopySchedule.Newest;
+import io.lightraft.backup.save.CopySchedule.NewestCopy;
 import io.lightraft.backup.save.LogSaver.Progress;
 import io.lightraft.node.api.ReplicaStatus;
 import java.io.IOException;
@@ -34,15 +34,15 @@ final class SavingLeader {
 
     private static final Logger logger = LoggerFactory.getLogger(SavingLeader.class);
     private static final Duration MAX_RETRY_PAUSE = Duration.ofSeconds(30);
-    private static final Duration BETWEEN_CLEANINGS = Duration.ofDays(1);
+    private static final Duration CLEANUP_INTERVAL = Duration.ofDays(1);
 
-    private static final Duration BETWEEN_COMPARISONS = Duration.ofMinutes(10);
+    private static final Duration COMPARISON_INTERVAL = Duration.ofMinutes(10);
 
     /** How long a file server may take to show one node what another has written. */
     private static final Duration UNTIL_SEEN = Duration.ofMinutes(10);
 
     /** The longest time spent deleting files in one go. */
-    private static final Duration TIDYING = Duration.ofSeconds(2);
+    private static final Duration MAX_CLEANUP_TIME = Duration.ofSeconds(2);
 
     /**
      * The state of the work, for {@link BackupStatus}.
@@ -54,7 +54,7 @@ final class SavingLeader {
             @Nullable Progress progress,
             @Nullable String failure,
             @Nullable String warning,
-            @Nullable Newest copy,
+            @Nullable NewestCopy copy,
             @Nullable String copyFailure,
             long provenMillis,
             @Nullable String doubt) {
@@ -84,7 +84,7 @@ final class SavingLeader {
         }
 
         State withCopy(
-                @Nullable Newest newCopy,
+                @Nullable NewestCopy newCopy,
                 @Nullable String newCopyFailure,
                 long newProvenMillis,
                 @Nullable String newDoubt) {
@@ -195,7 +195,7 @@ final class SavingLeader {
             lookForOtherClusters(now);
         }
         progress = saver.progress();
-        if (progress != null && isKnown(progress.branch(), now)) {
+        if (progress != null && loadCopiesIfBranchChanged(progress.branch(), now)) {
             orderCopies(now, progress, status, report);
         }
     }
@@ -226,7 +226,7 @@ final class SavingLeader {
      * Reads the branch's copies if the branch has changed, as after an election or a gap in the log. Returns whether
      * they are known now.
      */
-    private boolean isKnown(Branch branch, Instant now) {
+    private boolean loadCopiesIfBranchChanged(Branch branch, Instant now) {
         if (!branch.id().equals(knownBranch)) {
             try {
                 readNewestCopy(branch, now);
@@ -244,10 +244,10 @@ final class SavingLeader {
         CopyName newest = branch.newestCopy()
                 .filter(copy -> copy.index() > EmptyState.INDEX)
                 .orElse(null);
-        Newest copy = null;
+        NewestCopy copy = null;
         if (newest != null) {
             try {
-                copy = new Newest(
+                copy = new NewestCopy(
                         newest.index(),
                         Instant.ofEpochMilli(newest.clockMillis()),
                         newest.readHead(place).origin());
@@ -261,7 +261,7 @@ final class SavingLeader {
                 .map(proof -> Instant.ofEpochMilli(proof.atMillis()))
                 .max(Comparator.naturalOrder())
                 .orElse(null);
-        schedule.branchIs(copy, provenAt, now);
+        schedule.resetForBranch(copy, provenAt, now);
         long proven = branch.newestProof().map(Proof::atMillis).orElse(0L);
         state = state.withCopy(copy, null, proven, null);
     }
@@ -296,7 +296,7 @@ final class SavingLeader {
     private void order(Instant now, Progress progress, ReplicaStatus status, long provenIndex) {
         String folder = progress.branch().folder().toString();
         long leastIndex = Math.max(progress.branchBegins(), progress.loadIndex());
-        copies.give(new CopyOrder(now.toEpochMilli(), folder, leastIndex, provenIndex), status, now);
+        copies.assign(new CopyOrder(now.toEpochMilli(), folder, leastIndex, provenIndex), status, now);
     }
 
     private void end(Instant now, CopyReport report) {
@@ -309,10 +309,10 @@ final class SavingLeader {
             state = state.withCopy(state.copy, failure, state.provenMillis, state.doubt);
             return;
         }
-        Newest copy = state.copy;
+        NewestCopy copy = state.copy;
         if (report.clockMillis() > 0) {
-            copy = new Newest(report.index(), Instant.ofEpochMilli(report.clockMillis()), origin.get());
-            schedule.made(copy);
+            copy = new NewestCopy(report.index(), Instant.ofEpochMilli(report.clockMillis()), origin.get());
+            schedule.recordCopy(copy);
             untilCleaning = new Pause(now, UNTIL_SEEN);
         }
         String doubt = report.doubt();
@@ -328,10 +328,10 @@ final class SavingLeader {
 
     /** Checks for another cluster that saves here with the same history. A restore could mistake it for this one. */
     private void lookForOtherClusters(Instant now) {
-        untilComparison = new Pause(now, BETWEEN_COMPARISONS);
+        untilComparison = new Pause(now, COMPARISON_INTERVAL);
         try {
             for (Instant hour : List.of(now, now.minus(Duration.ofHours(1)))) {
-                if (saver.hasCompany(Archive.read(place, FolderName.ofHour(hour)))) {
+                if (saver.isCloneSaving(Archive.read(place, FolderName.ofHour(hour)))) {
                     saver.beginElsewhere();
                     untilSave = Pause.NONE;
                     schedule.ask();
@@ -348,7 +348,7 @@ final class SavingLeader {
      * files for deletion.
      */
     private void clean(Instant now, Progress progress) {
-        untilCleaning = new Pause(now, BETWEEN_CLEANINGS);
+        untilCleaning = new Pause(now, CLEANUP_INTERVAL);
         try {
             Archive archive = Archive.read(place);
             Branch own = archive.branch(progress.branch().folder());
@@ -376,10 +376,10 @@ final class SavingLeader {
 
     /** Returns a warning if somebody has deleted the newest copy or part of the log after it, otherwise null. */
     private @Nullable String missing(Branch own, Progress progress) {
-        Newest copy = schedule.newest();
+        NewestCopy copy = schedule.newest();
         boolean isThere = copy == null
                 || own.copies().stream().anyMatch(each -> each.index() == copy.index())
-                        && own.reachesFrom(copy.index() + 1) >= progress.savedIndex();
+                        && own.lastContiguousIndex(copy.index() + 1) >= progress.savedIndex();
         return isThere
                 ? null
                 : "somebody has deleted files of " + own.id() + " at " + place
@@ -401,7 +401,7 @@ final class SavingLeader {
     private void deleteSome() {
         long start = System.nanoTime();
         try {
-            while (!obsolete.isEmpty() && System.nanoTime() - start < TIDYING.toNanos()) {
+            while (!obsolete.isEmpty() && System.nanoTime() - start < MAX_CLEANUP_TIME.toNanos()) {
                 place.delete(obsolete.element());
                 obsolete.remove();
             }

@@ -80,11 +80,11 @@ public final class LightraftEndpoint {
                 case "leader", "remove", "add" ->
                     nodeId == null
                             ? refusal(400, "name the node that it is about: {\"nodeId\": 1}")
-                            : changed(operation, nodeId);
+                            : changeMembership(operation, nodeId);
                 case "skip", "allow" ->
                     index == null
                             ? refusal(400, "name the entry that it is about: {\"index\": 17}")
-                            : passed(operation, index, missing == null ? List.of() : numbers(missing));
+                            : skipOrAllow(operation, index, missing == null ? List.of() : numbers(missing));
                 default -> refusal(404, "there are verify, leader, add, remove, skip and allow");
             };
         } catch (ReplicaException.Stopped e) {
@@ -110,7 +110,7 @@ public final class LightraftEndpoint {
         return part;
     }
 
-    private WebEndpointResponse<Map<String, @Nullable Object>> changed(String operation, int nodeId) {
+    private WebEndpointResponse<Map<String, @Nullable Object>> changeMembership(String operation, int nodeId) {
         switch (operation) {
             case "leader" -> node.lead(nodeId, TIMEOUT);
             case "remove" -> node.remove(nodeId, TIMEOUT);
@@ -119,7 +119,7 @@ public final class LightraftEndpoint {
         return new WebEndpointResponse<>(Map.of("done", operation, "nodeId", nodeId));
     }
 
-    private WebEndpointResponse<Map<String, @Nullable Object>> passed(
+    private WebEndpointResponse<Map<String, @Nullable Object>> skipOrAllow(
             String operation, long index, List<Integer> missing) {
         if (operation.equals("skip")) {
             Replica<?> replica = part(Replica.class);

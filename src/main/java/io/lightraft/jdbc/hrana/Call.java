@@ -54,7 +54,7 @@ public final class Call {
     }
 
     /** Marks the call as done, so that it can no longer be cancelled. */
-    void isDone() {
+    void markDone() {
         cancelling.lock();
         try {
             connection.getAndUpdate(now -> now == CANCELLED ? now : DONE);
@@ -69,7 +69,7 @@ public final class Call {
             return known;
         } else if (isCancelled()) {
             return new NodeException(Reason.CANCELLED, "cancelled", e);
-        } else if (deadline.isOver()) {
+        } else if (deadline.hasPassed()) {
             return new NodeException(Reason.TIMED_OUT, "no answer in time", e);
         }
         return new NodeException(Reason.BROKEN, "no answer from the node: " + e.getMessage(), e);

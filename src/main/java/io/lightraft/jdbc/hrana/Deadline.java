@@ -17,7 +17,7 @@ public record Deadline(long startNanos, long lengthNanos) {
     }
 
     /** Returns the milliseconds left, at least 0. Without a deadline it returns {@link Integer#MAX_VALUE}. */
-    public long millisLeft() {
+    public long remainingMillis() {
         if (isNone()) {
             return Integer.MAX_VALUE;
         }
@@ -26,8 +26,8 @@ public record Deadline(long startNanos, long lengthNanos) {
         return Math.max(0, (left + 999_999) / 1_000_000);
     }
 
-    public boolean isOver() {
-        return millisLeft() == 0;
+    public boolean hasPassed() {
+        return remainingMillis() == 0;
     }
 
     /** Returns a deadline that is this many milliseconds later. */
@@ -37,6 +37,6 @@ public record Deadline(long startNanos, long lengthNanos) {
 
     /** Returns this deadline or the other one, whichever comes first. */
     public Deadline or(Deadline other) {
-        return other.millisLeft() < millisLeft() ? other : this;
+        return other.remainingMillis() < remainingMillis() ? other : this;
     }
 }

@@ -24,11 +24,11 @@ public interface HranaStream extends Closeable {
     /**
      * Makes sure that there is a node to send to, and switches to another node if necessary.
      *
-     * @param goesOn whether the stream is in a transaction and so must be continued. If not, a new stream may begin,
+     * @param continuesTransaction whether the stream is in a transaction and so must be continued. If not, a new stream may begin,
      *     since the old node may have restarted and lost its streams.
      * @throws NodeException if no node can be reached
      */
-    void connect(boolean goesOn, Call call) throws IOException;
+    void connect(boolean continuesTransaction, Call call) throws IOException;
 
     /** Whether nothing has run on this stream yet, so that it has only the node's default settings. */
     boolean isNew();
@@ -36,9 +36,9 @@ public interface HranaStream extends Closeable {
     /**
      * Checks that the node is ready, and switches to another node if not. The first call also checks the login.
      *
-     * @param goesOn see {@link #connect}
+     * @param continuesTransaction see {@link #connect}
      */
-    void check(boolean goesOn, Call call) throws IOException;
+    void check(boolean continuesTransaction, Call call) throws IOException;
 
     /**
      * Sends statements.
@@ -49,7 +49,7 @@ public interface HranaStream extends Closeable {
      * @throws NodeException if there is no answer
      * @throws RefusedException if the node refuses the whole request
      */
-    Reply run(List<Step> steps, boolean whole, @Nullable String key, Call call) throws IOException;
+    ReplyReader run(List<Step> steps, boolean whole, @Nullable String key, Call call) throws IOException;
 
     /** Returns the columns of a query without running it. The list is empty for a statement without a result. */
     List<Column> describe(String sql, Call call) throws IOException;
@@ -61,7 +61,7 @@ public interface HranaStream extends Closeable {
     void end(Call call) throws IOException;
 
     /** Gives up on this node, which can't serve at the moment. The next request goes to another node. */
-    void leave();
+    void failOver();
 
     /** Closes the connection. An open transaction ends a little later; use {@link #end} to end it at once. */
     @Override

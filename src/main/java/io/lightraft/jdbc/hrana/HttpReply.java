@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The reply of a node over HTTP, parsed from JSON as it arrives. */
-final class HttpReply extends Reply {
+final class HttpReply extends ReplyReader {
 
     private final HttpStream stream;
     private final JsonReader json;

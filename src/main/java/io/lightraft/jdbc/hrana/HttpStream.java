@@ -28,8 +28,8 @@ final class HttpStream implements HranaStream {
     private final String level;
     private @Nullable NodeSocket socket;
     private @Nullable String baton;
-    private boolean elsewhere;
-    private boolean welcome;
+    private boolean onOtherNode;
+    private boolean loginChecked;
 
     HttpStream(ClusterAddress cluster, String level) {
         this.cluster = cluster;
@@ -38,16 +38,16 @@ final class HttpStream implements HranaStream {
     }
 
     @Override
-    public void connect(boolean goesOn, Call call) throws IOException {
+    public void connect(boolean continuesTransaction, Call call) throws IOException {
         NodeSocket now = socket;
-        if (now != null && now.isUsable() && (goesOn || !elsewhere)) {
+        if (now != null && now.isUsable() && (continuesTransaction || !onOtherNode)) {
             call.runsOn(now);
             return;
         }
         hangUp();
         socket = nodes.connect(cluster, call);
-        baton = goesOn ? baton : null;
-        elsewhere = goesOn;
+        baton = continuesTransaction ? baton : null;
+        onOtherNode = continuesTransaction;
     }
 
     @Override
@@ -56,19 +56,19 @@ final class HttpStream implements HranaStream {
     }
 
     @Override
-    public void check(boolean goesOn, Call call) throws IOException {
+    public void check(boolean continuesTransaction, Call call) throws IOException {
         NodeSocket before = socket;
-        connect(goesOn, call);
+        connect(continuesTransaction, call);
         if (socket == before && get("/readyz", call) != null) {
             hangUp();
-            connect(goesOn, call);
+            connect(continuesTransaction, call);
         }
-        IOException refusal = welcome ? null : get("/", call);
+        IOException refusal = loginChecked ? null : get("/", call);
         if (refusal != null) {
             throw refusal;
         }
-        welcome = true;
-        call.isDone();
+        loginChecked = true;
+        call.markDone();
     }
 
     /** Sends a GET and returns the node's refusal, or null if it answers OK. The stream continues in either case. */
@@ -84,7 +84,7 @@ final class HttpStream implements HranaStream {
     }
 
     @Override
-    public Reply run(List<Step> steps, boolean whole, @Nullable String key, Call call) throws IOException {
+    public ReplyReader run(List<Step> steps, boolean whole, @Nullable String key, Call call) throws IOException {
         JsonWriter json = new JsonWriter().raw("{\"baton\":").string(baton).raw(",\"batch\":{\"steps\":[");
         for (int i = 0; i < steps.size(); i++) {
             steps.get(i).write(json.raw(i == 0 ? "" : ","), i);
@@ -111,7 +111,7 @@ final class HttpStream implements HranaStream {
     private String options(Call call) {
         String timeout = call.deadline().isNone()
                 ? ""
-                : "&timeout=" + Math.max(1, call.deadline().millisLeft()) + "ms";
+                : "&timeout=" + Math.max(1, call.deadline().remainingMillis()) + "ms";
         return "?level=" + level + timeout;
     }
 
@@ -123,7 +123,7 @@ final class HttpStream implements HranaStream {
                         .string(sql)
                         .raw("}"),
                 call);
-        call.isDone();
+        call.markDone();
         Map<?, ?> answer = (Map<?, ?>) results.get(0);
         if (answer.get("error") != null) {
             throw new RefusedException(OK, ServerError.of(answer.get("error")));
@@ -215,7 +215,7 @@ final class HttpStream implements HranaStream {
     }
 
     @Override
-    public void leave() {
+    public void failOver() {
         NodeSocket now = socket;
         if (now != null) {
             nodes.failed(now.node);

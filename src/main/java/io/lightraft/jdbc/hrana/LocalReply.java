@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The reply of a node in this process. The node's thread hands the rows over in batches, and waits until the program
  * has taken the previous batch.
  */
-final class LocalReply extends Reply implements LocalNode.Sink {
+final class LocalReply extends ReplyReader implements LocalNode.Sink {
 
     private static final long BATCH_BYTES = 64 << 10;
     private static final int BYTES_OF_VALUE = 24;
@@ -158,10 +158,10 @@ final class LocalReply extends Reply implements LocalNode.Sink {
                 List<Object> taken = ready;
                 if (taken != null) {
                     return taken;
-                } else if (cutOff || deadline.isOver()) {
+                } else if (cutOff || deadline.hasPassed()) {
                     throw new IOException(cutOff ? "the session was closed" : "no answer in time");
                 }
-                LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(deadline.millisLeft()));
+                LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(deadline.remainingMillis()));
                 interrupted |= Thread.interrupted();
             }
         } finally {

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class LocalStream implements HranaStream {
 
     /** How long to wait for a leader. Longer than an election should take. */
-    private static final long LEADERLESS_MILLIS = 20_000;
+    private static final long NO_LEADER_TIMEOUT_MILLIS = 20_000;
 
     /** How long migrations wait for a leader. They don't retry, so a failure keeps the application from starting. */
-    private static final long LEADERLESS_MILLIS_FOR_SCHEMA = 60_000;
+    private static final long MIGRATION_NO_LEADER_TIMEOUT_MILLIS = 60_000;
 
     private final LocalNode node;
     private final String level;
@@ -30,7 +30,7 @@ final class LocalStream implements HranaStream {
     }
 
     @Override
-    public void connect(boolean goesOn, Call call) throws IOException {
+    public void connect(boolean continuesTransaction, Call call) throws IOException {
         if (!ready) {
             awaitReady(call);
         }
@@ -38,7 +38,7 @@ final class LocalStream implements HranaStream {
     }
 
     private void awaitReady(Call call) throws NodeException {
-        long leaderlessMillis = node.changesSchema() ? LEADERLESS_MILLIS_FOR_SCHEMA : LEADERLESS_MILLIS;
+        long leaderlessMillis = node.changesSchema() ? MIGRATION_NO_LEADER_TIMEOUT_MILLIS : NO_LEADER_TIMEOUT_MILLIS;
         String impediment = node.awaitReady(left, Deadline.in(leaderlessMillis).or(call.deadline()));
         if (impediment != null) {
             throw new NodeException(Reason.NOT_SENT, impediment, null);
@@ -53,9 +53,9 @@ final class LocalStream implements HranaStream {
     }
 
     @Override
-    public void check(boolean goesOn, Call call) throws IOException {
+    public void check(boolean continuesTransaction, Call call) throws IOException {
         awaitReady(call);
-        call.isDone();
+        call.markDone();
     }
 
     private LocalNode.Session session() throws NodeException {
@@ -72,7 +72,7 @@ final class LocalStream implements HranaStream {
     }
 
     @Override
-    public Reply run(List<Step> steps, boolean whole, @Nullable String key, Call call) throws IOException {
+    public ReplyReader run(List<Step> steps, boolean whole, @Nullable String key, Call call) throws IOException {
         LocalNode.Session now = session();
         LocalReply answer = begin(call, whole);
         now.run(steps, level, timeoutMillis(call), key, answer);
@@ -90,7 +90,7 @@ final class LocalStream implements HranaStream {
     }
 
     private static long timeoutMillis(Call call) {
-        return call.deadline().isNone() ? 0 : Math.max(1, call.deadline().millisLeft());
+        return call.deadline().isNone() ? 0 : Math.max(1, call.deadline().remainingMillis());
     }
 
     @Override
@@ -121,7 +121,7 @@ final class LocalStream implements HranaStream {
         session = null;
         if (now != null) {
             try {
-                now.end().get(call.deadline().millisLeft(), TimeUnit.MILLISECONDS);
+                now.end().get(call.deadline().remainingMillis(), TimeUnit.MILLISECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 throw new IOException("the node has not ended the session yet", e);
             } catch (InterruptedException e) {
@@ -148,7 +148,7 @@ final class LocalStream implements HranaStream {
     }
 
     @Override
-    public void leave() {
+    public void failOver() {
         close();
         left = true;
         ready = false;

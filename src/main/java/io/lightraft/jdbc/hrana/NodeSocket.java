@@ -68,7 +68,7 @@ final class NodeSocket implements Closeable {
         try {
             socket.setTcpNoDelay(true);
             socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-            int millis = (int) Math.max(1, Math.min(cluster.connectMillis(), deadline.millisLeft()));
+            int millis = (int) Math.max(1, Math.min(cluster.connectMillis(), deadline.remainingMillis()));
             socket.connect(node, millis);
             if (cluster.tls() != null) {
                 socket.setSoTimeout(millis);
@@ -171,7 +171,7 @@ final class NodeSocket implements Closeable {
             return;
         }
         AtomicReference<@Nullable Socket> writing = new AtomicReference<>(raw);
-        CompletableFuture.delayedExecutor(newDeadline.millisLeft(), TimeUnit.MILLISECONDS)
+        CompletableFuture.delayedExecutor(newDeadline.remainingMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> hangUp(writing.get()));
         try {
             socket.getOutputStream().write(request);
@@ -265,11 +265,11 @@ final class NodeSocket implements Closeable {
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
             while (true) {
-                socket.setSoTimeout((int) Math.max(1, Math.min(deadline.millisLeft(), POLL_MILLIS)));
+                socket.setSoTimeout((int) Math.max(1, Math.min(deadline.remainingMillis(), POLL_MILLIS)));
                 try {
                     return raw.read(bytes, offset, length);
                 } catch (SocketTimeoutException e) {
-                    if (deadline.isOver()) {
+                    if (deadline.hasPassed()) {
                         throw e;
                     }
                     probe();
@@ -296,7 +296,7 @@ final class NodeSocket implements Closeable {
             this.last = last;
             left = length;
             if (!chunked && length == 0) {
-                isDone();
+                markDone();
             }
         }
 
@@ -316,14 +316,14 @@ final class NodeSocket implements Closeable {
             }
             int count = in.read(bytes, offset, (int) Math.min(length, left));
             if (count < 0 && !chunked && left > Integer.MAX_VALUE) {
-                isDone(); // a body without a length ends when the node hangs up
+                markDone(); // a body without a length ends when the node hangs up
                 return -1;
             } else if (count < 0) {
                 throw new EOFException("the node hung up in the middle of its answer");
             }
             left -= count;
             if (left == 0 && !chunked) {
-                isDone();
+                markDone();
             }
             return count;
         }
@@ -335,11 +335,11 @@ final class NodeSocket implements Closeable {
                 while (!line().isEmpty()) {
                     // trailers
                 }
-                isDone();
+                markDone();
             }
         }
 
-        private void isDone() throws IOException {
+        private void markDone() throws IOException {
             done = true;
             answered = true;
             usedNanos = System.nanoTime();

@@ -23,7 +23,7 @@ final class Nodes {
     private static final long MISTRUST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** How long to wait for a leader. Longer than an election should take. */
-    private static final long LEADERLESS_MILLIS = 20_000;
+    private static final long NO_LEADER_TIMEOUT_MILLIS = 20_000;
 
     private static final long FIRST_PAUSE_MILLIS = 20;
     private static final long MAX_PAUSE_MILLIS = 500;
@@ -49,14 +49,14 @@ final class Nodes {
      * @throws NodeException if no node is ready. Nothing was sent then.
      */
     NodeSocket connect(ClusterAddress cluster, Call call) throws NodeException {
-        Deadline deadline = Deadline.in(LEADERLESS_MILLIS).or(call.deadline());
+        Deadline deadline = Deadline.in(NO_LEADER_TIMEOUT_MILLIS).or(call.deadline());
         for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
             boolean anybody = false;
             IOException last = null;
             for (InetSocketAddress node : inOrder()) {
                 try {
                     return ready(node, cluster, call);
-                } catch (NotReady e) {
+                } catch (NodeNotReadyException e) {
                     anybody = true;
                     last = e;
                 } catch (NodeException e) {
@@ -66,14 +66,14 @@ final class Nodes {
                 }
                 failed(node);
             }
-            if (!anybody || deadline.isOver()) {
+            if (!anybody || deadline.hasPassed()) {
                 throw new NodeException(
                         Reason.NOT_SENT,
                         "no node can be reached of " + cluster + ": "
                                 + (last == null ? "unknown hosts" : Advice.on(last)),
                         last);
             }
-            pause(Math.min(pause, deadline.millisLeft()));
+            pause(Math.min(pause, deadline.remainingMillis()));
         }
     }
 
@@ -85,7 +85,7 @@ final class Nodes {
                     socket.get("/readyz", Deadline.in(cluster.connectMillis()).or(call.deadline()));
             String text = answer.text();
             if (answer.status() == SERVICE_UNAVAILABLE) {
-                throw new NotReady(node + " is not ready: " + text.replace('\n', ' '));
+                throw new NodeNotReadyException(node + " is not ready: " + text.replace('\n', ' '));
             } else if (!answer.isOk()) {
                 throw new IOException(node + " answers " + answer.status()
                         + (text.contains("TLS")
@@ -104,8 +104,8 @@ final class Nodes {
     }
 
     /** A node is reachable, but knows no leader or has to catch up. */
-    private static final class NotReady extends IOException {
-        NotReady(String message) {
+    private static final class NodeNotReadyException extends IOException {
+        NodeNotReadyException(String message) {
             super(message);
         }
     }

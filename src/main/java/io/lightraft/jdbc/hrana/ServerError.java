@@ -31,13 +31,13 @@ public record ServerError(
     public static final String NO_STATEMENT = "SQL_NO_STATEMENT";
 
     /** Whether the error is specific to this node, so that another node may run the request. */
-    public boolean isOfNode() {
+    public boolean isNodeUnavailable() {
         return is(NO_LEADER) || is(NODE_STOPPED);
     }
 
     /** Whether this error leaves the outcome of a COMMIT unknown. */
-    public boolean leavesOpen() {
-        return isOfNode() || is(UNKNOWN) || is(STREAM_EXPIRED);
+    public boolean leavesOutcomeUnknown() {
+        return isNodeUnavailable() || is(UNKNOWN) || is(STREAM_EXPIRED);
     }
 
     public boolean is(String someCode) {

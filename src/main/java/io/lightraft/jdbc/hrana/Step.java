@@ -27,7 +27,7 @@ public record Step(When when, String sql, List<@Nullable Object> values) {
     }
 
     /** An empty statement that runs only outside a transaction. Its error is a cheap way to learn that none is open. */
-    public static final Step TELL_IF_OUTSIDE = new Step(When.OUTSIDE_TRANSACTION, "");
+    public static final Step AUTOCOMMIT_PROBE = new Step(When.OUTSIDE_TRANSACTION, "");
 
     public Step {
         values = Collections.unmodifiableList(new ArrayList<>(values));

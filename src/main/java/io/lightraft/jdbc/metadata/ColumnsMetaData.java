@@ -3,8 +3,8 @@ package io.lightraft.jdbc.metadata;
 import io.lightraft.jdbc.base.Wrappers;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.value.Conversions;
+import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
-import io.lightraft.jdbc.value.Moments;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -32,9 +32,9 @@ public final class ColumnsMetaData implements ResultSetMetaData {
     private final List<Column> columns;
     private final Origin origin;
     private final Sample sample;
-    private final Moments moments;
+    private final DateTimes moments;
 
-    public ColumnsMetaData(List<Column> columns, Origin origin, Sample sample, Moments moments) {
+    public ColumnsMetaData(List<Column> columns, Origin origin, Sample sample, DateTimes moments) {
         this.columns = columns;
         this.origin = origin;
         this.sample = sample;

@@ -23,9 +23,9 @@ public final class SqlScanner {
         start = end;
         while (start < sql.length()) {
             if (sql.startsWith("--", start)) {
-                start = behind("\n", start);
+                start = indexAfter("\n", start);
             } else if (sql.startsWith("/*", start)) {
-                start = behind("*/", start + 2);
+                start = indexAfter("*/", start + 2);
             } else if (Character.isWhitespace(sql.charAt(start)) || sql.charAt(start) == '\uFEFF') {
                 start++;
             } else {
@@ -66,13 +66,13 @@ public final class SqlScanner {
     private int endOfToken() {
         char first = first();
         if (first == '\'' || first == '"' || first == '`') {
-            int close = behind(String.valueOf(first), start + 1);
+            int close = indexAfter(String.valueOf(first), start + 1);
             while (close < sql.length() && sql.charAt(close) == first) { // a doubled quote is an escaped quote
-                close = behind(String.valueOf(first), close + 1);
+                close = indexAfter(String.valueOf(first), close + 1);
             }
             return close;
         } else if (first == '[') {
-            return behind("]", start);
+            return indexAfter("]", start);
         }
         int at = start + 1;
         if (isParameter() || isOfName(first)) {
@@ -83,7 +83,7 @@ public final class SqlScanner {
         return at;
     }
 
-    private int behind(String closing, int from) {
+    private int indexAfter(String closing, int from) {
         int at = sql.indexOf(closing, from);
         return at < 0 ? sql.length() : at + closing.length();
     }

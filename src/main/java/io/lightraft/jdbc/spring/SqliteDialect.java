@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.spring;
 
-import io.lightraft.jdbc.value.Zoned;
+import io.lightraft.jdbc.value.TimeZoneSource;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.Optional;
@@ -61,10 +61,11 @@ public final class SqliteDialect extends AbstractDialect implements JdbcDialect 
 
     /** Returns this dialect if the connection is from this driver, and empty for other databases and drivers. */
     static Optional<Dialect> of(JdbcOperations operations) {
-        return operations.execute((ConnectionCallback<Optional<Dialect>>) connection -> connection.isWrapperFor(
-                        Zoned.class)
-                ? Optional.of(new SqliteDialect(connection.unwrap(Zoned.class).zone()))
-                : Optional.empty());
+        return operations.execute((ConnectionCallback<Optional<Dialect>>)
+                connection -> connection.isWrapperFor(TimeZoneSource.class)
+                        ? Optional.of(new SqliteDialect(
+                                connection.unwrap(TimeZoneSource.class).zone()))
+                        : Optional.empty());
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class Conversions {
 
     private interface Conversion {
         @Nullable
-        Object of(Object value, Moments moments) throws SQLException;
+        Object of(Object value, DateTimes moments) throws SQLException;
     }
 
     private static final Map<Class<?>, Conversion> TYPES = new LinkedHashMap<>();
@@ -81,7 +81,7 @@ public final class Conversions {
      *
      * @param type a type for which {@link #isKnown} is true
      */
-    public static @Nullable Object to(Class<?> type, @Nullable Object value, Moments moments) throws SQLException {
+    public static @Nullable Object to(Class<?> type, @Nullable Object value, DateTimes moments) throws SQLException {
         Conversion conversion = TYPES.get(type);
         return value == null || conversion == null ? null : conversion.of(value, moments);
     }
@@ -91,7 +91,7 @@ public final class Conversions {
      *
      * @param value a Long, Double, String, byte[] or null
      */
-    public static @Nullable Object byType(DeclaredType type, @Nullable Object value, Moments moments) {
+    public static @Nullable Object byType(DeclaredType type, @Nullable Object value, DateTimes moments) {
         if (value == null) {
             return null;
         }

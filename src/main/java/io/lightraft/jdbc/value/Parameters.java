@@ -25,7 +25,7 @@ public final class Parameters {
      *
      * @param calendar gives the time zone of dates and times, or null for the default zone
      */
-    public static @Nullable Object toSqlite(@Nullable Object value, Moments moments, @Nullable Calendar calendar)
+    public static @Nullable Object toSqlite(@Nullable Object value, DateTimes moments, @Nullable Calendar calendar)
             throws SQLException {
         if (value == null || value instanceof Long || value instanceof String) {
             return value;
@@ -67,7 +67,7 @@ public final class Parameters {
      *
      * @param type a constant from {@link java.sql.Types}. It matters only for values that could be text or a number.
      */
-    public static @Nullable Object toSqlite(@Nullable Object value, int type, Moments moments) throws SQLException {
+    public static @Nullable Object toSqlite(@Nullable Object value, int type, DateTimes moments) throws SQLException {
         return switch (type) {
             case java.sql.Types.BIT, java.sql.Types.BOOLEAN ->
                 value instanceof String text

@@ -22,7 +22,7 @@ public final class ClockSkewDetector {
     private static final long MAX_SKEW_MILLIS = 1000;
 
     /** How far a peer's clock was ahead of this node's, according to its last two messages. */
-    private record Ahead(long lastMillis, long beforeMillis) {
+    private record ClockOffset(long lastMillis, long beforeMillis) {
 
         /** Returns the greater of the two, as a delayed message makes the peer's clock look late, never early. */
         long millis() {
@@ -33,7 +33,7 @@ public final class ClockSkewDetector {
     private final LongSupplier wallClockMillis;
     private final PeerContacts contacts;
     private final FrameSender sender;
-    private final Map<Long, Ahead> peers = new TreeMap<>();
+    private final Map<Long, ClockOffset> peers = new TreeMap<>();
     private String logged = "";
 
     public ClockSkewDetector(LongSupplier wallClockMillis, PeerContacts contacts, FrameSender sender) {
@@ -57,8 +57,8 @@ public final class ClockSkewDetector {
      */
     public void received(long peer, long clockMillis) {
         long ahead = clockMillis - wallClockMillis.getAsLong();
-        Ahead before = peers.get(peer);
-        peers.put(peer, new Ahead(ahead, before == null ? 0 : before.lastMillis));
+        ClockOffset before = peers.get(peer);
+        peers.put(peer, new ClockOffset(ahead, before == null ? 0 : before.lastMillis));
         logChange();
     }
 

@@ -126,7 +126,7 @@ public final class NodeHealth {
     }
 
     /** Whether the disk is full, or this node is stuck at an entry. In both cases it takes no writes as a leader. */
-    public boolean isDiskFull() {
+    public boolean refusesWrites() {
         return whatIsMissing() != null;
     }
 

@@ -145,7 +145,7 @@ public final class ClusterBootstrap {
     }
 
     /** Whether a node has neither log nor state. A first state whose log was not written yet counts as none. */
-    public static boolean isBlank(long lastIndex, StateMachine.AppliedEntry applied) {
+    public static boolean isBlank(long lastIndex, StateMachine.AppliedPosition applied) {
         return lastIndex == 0 && applied.index() <= FIRST_INDEX;
     }
 

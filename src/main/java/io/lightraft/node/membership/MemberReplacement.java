@@ -79,7 +79,7 @@ final class MemberReplacement {
     }
 
     private List<NodeAddresses> missing() {
-        return request.add().stream().filter(place -> !rules.isThere(place)).toList();
+        return request.add().stream().filter(place -> !rules.isMemberAt(place)).toList();
     }
 
     private List<Integer> newVoters() {

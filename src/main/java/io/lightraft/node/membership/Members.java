@@ -100,7 +100,7 @@ public final class Members {
      * Explains why the others may not find a node that has moved. Null if {@code lightraft.toml} and the state agree on
      * its address. The state may be outdated if this node was away.
      */
-    public @Nullable String soughtElsewhere(long raftId) {
+    public @Nullable String describeAddressMismatch(long raftId) {
         Member byState = current.get(raftId);
         Member byFile = inFile.get(raftId);
         if (byState == null
@@ -154,7 +154,7 @@ public final class Members {
     }
 
     /** Switches each unreachable member between its address in the state and its address in {@code lightraft.toml}. */
-    void lookElsewhere(LongPredicate isConnected) {
+    void switchUnreachableAddresses(LongPredicate isConnected) {
         for (long id : inFile.keySet()) {
             if (current.containsKey(id) && !isConnected.test(id) && !moved.remove(id)) {
                 moved.add(id);

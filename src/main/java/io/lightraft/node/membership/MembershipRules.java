@@ -124,7 +124,7 @@ final class MembershipRules {
     }
 
     /** Whether a node is a member already, at the addresses that the request names. */
-    boolean isThere(NodeAddresses place) {
+    boolean isMemberAt(NodeAddresses place) {
         if (!raft.confState().members().contains(place.raftId())) {
             return false;
         }

@@ -45,7 +45,7 @@ public final class PeerStreams {
 
     public void tick() {
         if (++ticks % timeoutTicks == 0) {
-            members.lookElsewhere(isConnected);
+            members.switchUnreachableAddresses(isConnected);
             update();
         }
     }

@@ -1,7 +1,7 @@
 package io.lightraft.node.poison;
 
 import io.lightraft.node.poison.AttemptStore.Attempt;
-import io.lightraft.node.poison.StuckEntry.Outlook;
+import io.lightraft.node.poison.StuckEntry.Remedy;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
@@ -52,14 +52,14 @@ public final class EntryAttempts {
      */
     public @Nullable StuckEntry begin(long index) {
         if (index == givenUp) {
-            return new StuckEntry(index, ENDED + ", or it failed", Outlook.GIVEN_UP);
+            return new StuckEntry(index, ENDED + ", or it failed", Remedy.GIVEN_UP);
         }
         if (count(index) >= MAX_ATTEMPTS) {
             return exhausted(index, ENDED, false);
         }
         if (index == suspect && count(index) > 0) {
             suspect = 0;
-            return new StuckEntry(index, ENDED, Outlook.TRIES_AGAIN);
+            return new StuckEntry(index, ENDED, Remedy.TRIES_AGAIN);
         }
         save(new Attempt(index, count(index) + 1));
         return null;
@@ -68,7 +68,7 @@ public final class EntryAttempts {
     /** Decides what to do after an attempt has failed and was rolled back: try again, or give up. */
     public StuckEntry failed(long index, String reason) {
         return count(index) < MAX_ATTEMPTS
-                ? new StuckEntry(index, reason, Outlook.TRIES_AGAIN)
+                ? new StuckEntry(index, reason, Remedy.TRIES_AGAIN)
                 : exhausted(index, reason, false);
     }
 
@@ -90,13 +90,13 @@ public final class EntryAttempts {
         // the nodes stuck there have applied this entry, and can send their state
         boolean owesAnother = givenUp > index;
         if (owesAnother || !ordered && index <= store.doubtfulUpTo()) {
-            return new StuckEntry(index, reason, Outlook.IN_DOUBT);
+            return new StuckEntry(index, reason, Remedy.IN_DOUBT);
         }
         try {
             promise(index);
-            return new StuckEntry(index, reason, Outlook.GIVEN_UP);
+            return new StuckEntry(index, reason, Remedy.GIVEN_UP);
         } catch (UncheckedIOException e) {
-            return new StuckEntry(index, reason + "; and " + e.getMessage(), Outlook.TRIES_AGAIN);
+            return new StuckEntry(index, reason + "; and " + e.getMessage(), Remedy.TRIES_AGAIN);
         }
     }
 
@@ -117,7 +117,7 @@ public final class EntryAttempts {
                 return null; // on a full disk
             }
         }
-        return new StuckEntry(index, "", Outlook.GIVEN_UP_AHEAD);
+        return new StuckEntry(index, "", Remedy.GIVEN_UP_AHEAD);
     }
 
     private void promise(long index) {

@@ -4,7 +4,7 @@ import io.lightraft.advice.HowTo;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.health.NodeHealth;
 import io.lightraft.node.health.PeerContacts;
-import io.lightraft.node.poison.StuckEntry.Outlook;
+import io.lightraft.node.poison.StuckEntry.Remedy;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.RaftIds;
 import io.lightraft.transport.frame.Frame;
@@ -43,12 +43,12 @@ public final class PoisonEntry {
          * Has the apply worker resume, starting with the entry at which it is stuck.
          *
          * @param failed the index of an entry to apply as a failed write; 0 for none
-         * @param round the sequence number of this call; later calls of {@link #stands} must carry it
+         * @param round the sequence number of this call; later calls of {@link #onStuck} must carry it
          */
         default void applyAgain(long failed, int round) {}
 
         /**
-         * Has this node promise never to apply an entry. If it can, {@link #stands} is called.
+         * Has this node promise never to apply an entry. If it can, {@link #onStuck} is called.
          *
          * @param reason why the entry can't be applied here, if that is known
          * @param ordered whether an operator has asked for this
@@ -60,8 +60,8 @@ public final class PoisonEntry {
     public static final int KNOWN_SINCE = 4;
 
     private static final Logger log = LoggerFactory.getLogger(PoisonEntry.class);
-    private static final int TELL_MILLIS = 1_000;
-    private static final int SILENT_MILLIS = 4_000;
+    private static final int REPORT_INTERVAL_MILLIS = 1_000;
+    private static final int REPORT_TIMEOUT_MILLIS = 4_000;
     private static final int RETRY_MILLIS = 1_000;
 
     /**
@@ -81,7 +81,7 @@ public final class PoisonEntry {
     private final int tickMillis;
     private final int patientTicks;
 
-    private @Nullable StuckEntry standing;
+    private @Nullable StuckEntry stuckEntry;
 
     /** What each other member has reported about the stuck entry. */
     private final Map<Long, Fate> fates = new HashMap<>();
@@ -142,12 +142,12 @@ public final class PoisonEntry {
 
     /** Returns the index of the entry at which this node is stuck, or 0 if it is not stuck. */
     public long index() {
-        return standing == null ? 0 : standing.index();
+        return stuckEntry == null ? 0 : stuckEntry.index();
     }
 
     /** Called when the apply worker is stuck at an entry. The worker drops all entries until it is told to resume. */
-    public void stands(StuckEntry newStanding) {
-        if (newStanding.outlook() == Outlook.GIVEN_UP_AHEAD) {
+    public void onStuck(StuckEntry newStanding) {
+        if (newStanding.outlook() == Remedy.GIVEN_UP_AHEAD) {
             others().stream()
                     .filter(this::understands)
                     .forEach(peer -> sendFate(peer, newStanding.index(), Fate.GIVEN_UP, null));
@@ -161,7 +161,7 @@ public final class PoisonEntry {
             heard.clear();
             missing = null;
         }
-        standing = newStanding;
+        stuckEntry = newStanding;
         retrying = false;
         raft.applyAgain();
         raft.pauseApplying(true);
@@ -173,7 +173,7 @@ public final class PoisonEntry {
 
     public void tick() {
         leaderlessTicks = raft.leaderId() == 0 ? leaderlessTicks + 1 : 0;
-        StuckEntry now = standing;
+        StuckEntry now = stuckEntry;
         if (now == null) {
             return;
         }
@@ -184,7 +184,7 @@ public final class PoisonEntry {
                 .removeIf(told ->
                         contacts.isBlank(told.getKey()) || !isPromise(told.getValue()) && !isPresent(told.getKey()));
         if (--ticksToTell <= 0) {
-            ticksToTell = TELL_MILLIS / tickMillis;
+            ticksToTell = REPORT_INTERVAL_MILLIS / tickMillis;
             others().stream()
                     .filter(this::understands)
                     .forEach(peer -> sendFate(peer, now.index(), isGivenUp() ? Fate.GIVEN_UP : Fate.STUCK, missing));
@@ -193,14 +193,14 @@ public final class PoisonEntry {
         if (retrying) {
             return;
         }
-        if (now.outlook() == Outlook.TRIES_AGAIN) {
+        if (now.outlook() == Remedy.TRIES_AGAIN) {
             ticksToRetry--;
             if (doAllFail()) {
                 giveUp(false);
             } else if (ticksToRetry <= 0 && mayTryAgain()) {
                 applyAgain(0);
             }
-        } else if (isGivenUp() && silent().isEmpty()) {
+        } else if (isGivenUp() && membersNotGivenUp().isEmpty()) {
             log.warn("all members have given up the entry at index {}: it is applied as a write that failed", index());
             lastFailed = index();
             missingThen = missing;
@@ -210,7 +210,7 @@ public final class PoisonEntry {
 
     /** Whether another node should lead, if there is one that can. */
     public boolean leavesLeadingToOthers() {
-        return standing != null && leaderlessTicks < patientTicks;
+        return stuckEntry != null && leaderlessTicks < patientTicks;
     }
 
     public void received(long from, Frame.EntryFate told) {
@@ -224,10 +224,10 @@ public final class PoisonEntry {
             fates.put(from, told.fate());
             heard.put(from, ticks);
             if (told.ordered()) {
-                follow(told.missing());
+                acceptOperatorSkip(told.missing());
             }
             describe();
-        } else if (standing == null && asks && !isBlank() && (told.ordered() || isWithoutHope())) {
+        } else if (stuckEntry == null && asks && !isBlank() && (told.ordered() || isLeaderlessTooLong())) {
             // Answer even if this node can't promise anything, so that an operator need not declare it missing.
             sendFate(from, told.index(), Fate.STUCK, null);
             if (told.fate() == Fate.GIVEN_UP) {
@@ -245,7 +245,7 @@ public final class PoisonEntry {
      * Whether there has been no leader for so long that this node won't reach the entry. The stuck nodes may know of a
      * later membership change, and must not be elected before they have applied it.
      */
-    private boolean isWithoutHope() {
+    private boolean isLeaderlessTooLong() {
         return leaderlessTicks > 2 * patientTicks;
     }
 
@@ -257,7 +257,7 @@ public final class PoisonEntry {
      * @param done completes when this node has got past the entry. Fails with {@link ReplicaException.Rejected} when
      *     this node is not stuck at that entry, or waits for other members than those
      */
-    public void order(long index, Collection<Long> absent, CompletableFuture<Void> done) {
+    public void skipByOperator(long index, Collection<Long> absent, CompletableFuture<Void> done) {
         String objection = objection(index, absent);
         if (objection != null) {
             done.completeExceptionally(new ReplicaException.Rejected(objection + " Nothing was done."));
@@ -265,12 +265,12 @@ public final class PoisonEntry {
         }
         log.warn("an operator gives up the entry at index {}; missing: {}", index, names(absent));
         ordered.add(done);
-        follow(absent);
+        acceptOperatorSkip(absent);
     }
 
     private @Nullable String objection(long index, Collection<Long> absent) {
         if (index != index()) {
-            return standing == null
+            return stuckEntry == null
                     ? "this node does not stand still at an entry."
                     : "this node stands at the entry at index " + index() + ", not " + index + ".";
         }
@@ -297,7 +297,7 @@ public final class PoisonEntry {
         ordered.clear();
     }
 
-    private void follow(Collection<Long> absent) {
+    private void acceptOperatorSkip(Collection<Long> absent) {
         if (missing == null) {
             missing = new TreeSet<>();
         }
@@ -309,7 +309,7 @@ public final class PoisonEntry {
     }
 
     private void giveUp(boolean isOrdered) {
-        StuckEntry now = standing;
+        StuckEntry now = stuckEntry;
         if (now != null && (!promising || isOrdered)) {
             promising = true;
             effects.giveUp(now.index(), now.reason(), isOrdered);
@@ -335,7 +335,7 @@ public final class PoisonEntry {
 
     /** Returns the member to ask for a copy of its state, because it has applied the entry; 0 if there is none. */
     public long donor() {
-        if (standing == null || standing.outlook() == Outlook.TRIES_AGAIN) {
+        if (stuckEntry == null || stuckEntry.outlook() == Remedy.TRIES_AGAIN) {
             return 0;
         }
         long leader = raft.leaderId();
@@ -351,7 +351,7 @@ public final class PoisonEntry {
 
     /** Resumes applying, after this node's state was replaced by another node's. */
     public void stateReplaced() {
-        if (standing != null) {
+        if (stuckEntry != null) {
             applyAgain(0);
             endStandstill();
         }
@@ -359,7 +359,7 @@ public final class PoisonEntry {
 
     /** Ends the standstill once the stuck entry is applied. */
     public void applied(long index) {
-        if (standing != null && index >= standing.index()) {
+        if (stuckEntry != null && index >= stuckEntry.index()) {
             endStandstill();
         }
     }
@@ -371,19 +371,19 @@ public final class PoisonEntry {
     }
 
     private void endStandstill() {
-        standing = null;
+        stuckEntry = null;
         ordered.forEach(done -> done.complete(null));
         ordered.clear();
         describe();
     }
 
     private boolean isGivenUp() {
-        return standing != null && standing.outlook() == Outlook.GIVEN_UP;
+        return stuckEntry != null && stuckEntry.outlook() == Remedy.GIVEN_UP;
     }
 
     private boolean isPresent(long peer) {
         Long last = heard.get(peer);
-        return last != null && ticks - last <= SILENT_MILLIS / tickMillis;
+        return last != null && ticks - last <= REPORT_TIMEOUT_MILLIS / tickMillis;
     }
 
     private static boolean isPromise(@Nullable Fate fate) {
@@ -391,7 +391,7 @@ public final class PoisonEntry {
     }
 
     /** Returns the other members that have not given the entry up yet, except those declared missing. */
-    private Set<Long> silent() {
+    private Set<Long> membersNotGivenUp() {
         return others().stream()
                 .filter(id -> !isPromise(fates.get(id)))
                 .filter(id -> missing == null || !missing.contains(id))
@@ -412,7 +412,7 @@ public final class PoisonEntry {
     }
 
     private void describe() {
-        StuckEntry now = standing;
+        StuckEntry now = stuckEntry;
         String text = now == null
                 ? null
                 : "the entry at index " + now.index() + " can't be applied here: " + now.reason() + ". "
@@ -433,12 +433,12 @@ public final class PoisonEntry {
 
     private String prospect(StuckEntry now) {
         long donor = donor();
-        Set<Long> silent = silent();
-        if (now.outlook() == Outlook.TRIES_AGAIN) {
+        Set<Long> silent = membersNotGivenUp();
+        if (now.outlook() == Remedy.TRIES_AGAIN) {
             return "It is tried once more.";
         } else if (donor != 0) {
             return "This node waits for a copy of the state of node " + RaftIds.node(donor) + ".";
-        } else if (now.outlook() == Outlook.IN_DOUBT) {
+        } else if (now.outlook() == Remedy.IN_DOUBT) {
             return "It may have been applied before this machine lost its power or its disk. If no node has it, let all go on"
                     + " without it: " + HowTo.SKIP + " {\"index\":" + now.index() + "}.";
         } else if (silent.isEmpty()) {

@@ -7,9 +7,9 @@ package io.lightraft.node.poison;
  * @param round how often the apply worker had been told to resume when it reported this. A report from an older round
  *     is stale
  */
-public record StuckEntry(long index, String reason, Outlook outlook, int round) {
+public record StuckEntry(long index, String reason, Remedy outlook, int round) {
 
-    StuckEntry(long index, String reason, Outlook outlook) {
+    StuckEntry(long index, String reason, Remedy outlook) {
         this(index, reason, outlook, 0);
     }
 
@@ -18,7 +18,7 @@ public record StuckEntry(long index, String reason, Outlook outlook, int round) 
     }
 
     /** What the node can do about the entry by itself. */
-    public enum Outlook {
+    public enum Remedy {
         /** The node will try once more. */
         TRIES_AGAIN,
         /** The node has promised never to apply the entry. */

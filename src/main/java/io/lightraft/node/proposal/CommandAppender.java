@@ -31,7 +31,7 @@ public final class CommandAppender implements ProposalIntake.Appender {
 
     @Override
     public ProposalReply append(UUID source, long firstNumber, List<byte[]> commands) {
-        if (health.isDiskFull()) {
+        if (health.refusesWrites()) {
             // While another node may be taking over, the writes wait for the successor.
             return raft.leadTransferPending() || raft.isLeaving()
                     ? ProposalReply.TRANSFERRING

@@ -97,7 +97,7 @@ public final class ProposalFlow<R> {
     }
 
     public void leaderIs(long term, long leader) {
-        queue.lose();
+        queue.onLeaderChanged();
         origin.leaderIs(term, leader);
     }
 
@@ -133,7 +133,7 @@ public final class ProposalFlow<R> {
     }
 
     public void stop(String reason) {
-        queue.lose();
+        queue.onLeaderChanged();
         lockedAppends.stop(reason);
         origin.stop(reason);
     }

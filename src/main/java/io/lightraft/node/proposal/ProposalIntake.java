@@ -62,7 +62,7 @@ final class ProposalIntake {
     }
 
     /** Returns the replies to those proposals of the frame that were handled before, or null. Appends nothing. */
-    Frame.@Nullable ProposalReplies known(Frame.Proposals frame, long currentTerm) {
+    Frame.@Nullable ProposalReplies knownReplies(Frame.Proposals frame, long currentTerm) {
         if (frame.term() != currentTerm) {
             return null;
         }

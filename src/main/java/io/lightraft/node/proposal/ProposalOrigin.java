@@ -229,7 +229,7 @@ public final class ProposalOrigin<R> {
                         + " took effect before you repeat it.");
         List<PendingProposal<R>> again = new ArrayList<>();
         for (ProposalWindow<R> window : windows.values()) {
-            for (PendingProposal<R> pending : window.passed()) {
+            for (PendingProposal<R> pending : window.abandonUnresolved()) {
                 if (pending.repeatable && !pending.future.isDone()) {
                     again.add(pending.again());
                 } else {
@@ -353,11 +353,11 @@ public final class ProposalOrigin<R> {
      * window.
      */
     private void send(ProposalWindow<R> window) {
-        List<Frame.Proposals> frames = window.unsent();
+        List<Frame.Proposals> frames = window.takeUnsent();
         while (!frames.isEmpty()) {
             long to = leaderId;
             frames.forEach(frame -> sendTo.accept(to, frame));
-            frames = transferring ? List.of() : window.unsent();
+            frames = transferring ? List.of() : window.takeUnsent();
         }
     }
 }

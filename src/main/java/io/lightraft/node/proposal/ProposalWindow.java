@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class ProposalWindow<R> {
 
     /** The size of the commands in one frame. Large enough to fill a stream, small enough not to delay later frames. */
-    private static final int FRAME_BYTES = 1 << 20;
+    private static final int MAX_FRAME_BYTES = 1 << 20;
 
     /** How many bytes may be in flight without a reply. Well below what the transport queues for a peer. */
-    private static final int UNDER_WAY_BYTES = 8 * FRAME_BYTES;
+    private static final int MAX_IN_FLIGHT_BYTES = 8 * MAX_FRAME_BYTES;
 
     private final UUID incarnation;
     private final long term;
@@ -83,7 +83,7 @@ final class ProposalWindow<R> {
      * Resolves and returns the open proposals, whose fate this node will never see. Those that the leader has not
      * answered keep their numbers.
      */
-    List<PendingProposal<R>> passed() {
+    List<PendingProposal<R>> abandonUnresolved() {
         List<PendingProposal<R>> passed = unresolved();
         passed.forEach(pending -> pending.resolved = true);
         byNumber.values().removeIf(pending -> pending.answered);
@@ -114,7 +114,7 @@ final class ProposalWindow<R> {
      * Returns frames with the unsent proposals, in order, up to the limit on bytes in flight. The caller must send
      * them. The frames hold deadlines instead of timeouts: a deadline is a timeout counted from time zero.
      */
-    List<Frame.Proposals> unsent() {
+    List<Frame.Proposals> takeUnsent() {
         if (nextToSend == nextNumber) {
             return List.of();
         }
@@ -131,11 +131,11 @@ final class ProposalWindow<R> {
             if (pending.answered) {
                 continue;
             }
-            if (underWayBytes > 0 && underWayBytes + bytes > UNDER_WAY_BYTES) {
+            if (underWayBytes > 0 && underWayBytes + bytes > MAX_IN_FLIGHT_BYTES) {
                 break;
             }
             boolean gap = number != runFirst + run.size();
-            if (!run.isEmpty() && (gap || runBytes + bytes > FRAME_BYTES)) {
+            if (!run.isEmpty() && (gap || runBytes + bytes > MAX_FRAME_BYTES)) {
                 frames.add(frame(runFirst, deadlines, run));
                 run = new ArrayList<>();
                 deadlines = new ArrayList<>();

@@ -56,7 +56,7 @@ final class WriteQueue<R> {
      * The index that must be applied before the lock is granted. After its holder has committed: before the lock is
      * released.
      */
-    private long lockedBehind;
+    private long lockBarrierIndex;
 
     private long parkedBytes;
     private long appliedIndex;
@@ -67,7 +67,7 @@ final class WriteQueue<R> {
      *
      * @param answer sends replies to the node with this raft id
      * @param lastIndex the last index of the leader's log
-     * @param leads whether this node leads in a term; may turn false before {@link #lose} is called
+     * @param leads whether this node leads in a term; may turn false before {@link #onLeaderChanged} is called
      */
     WriteQueue(
             ProposalIntake intake,
@@ -88,7 +88,7 @@ final class WriteQueue<R> {
             return intake.accept(frame, currentTerm);
         }
         park(from, frame, currentTerm, nowMillis);
-        return intake.known(frame, currentTerm);
+        return intake.knownReplies(frame, currentTerm);
     }
 
     /**
@@ -124,7 +124,7 @@ final class WriteQueue<R> {
     void applied(long index) {
         appliedIndex = index;
         QueuedWriteLock<R> next = lock;
-        if (next != null && lockedBehind <= index && leads.test(next.term())) {
+        if (next != null && lockBarrierIndex <= index && leads.test(next.term())) {
             boolean wanted = next.isGranted() ? !next.isOver() : next.grant();
             if (!wanted) {
                 release(next);
@@ -138,7 +138,7 @@ final class WriteQueue<R> {
      */
     void releaseOnceApplied(QueuedWriteLock<R> released) {
         released.end();
-        lockedBehind = lastIndex.getAsLong();
+        lockBarrierIndex = lastIndex.getAsLong();
     }
 
     void release(QueuedWriteLock<R> released) {
@@ -175,7 +175,7 @@ final class WriteQueue<R> {
     }
 
     /** Empties the queue, because this node no longer leads the term. The origins propose the parked commands again. */
-    void lose() {
+    void onLeaderChanged() {
         if (lock != null) {
             fail(lock);
         }
@@ -255,7 +255,7 @@ final class WriteQueue<R> {
                 }
             } else if (next instanceof LockRequest<R> other) {
                 lock = other.lock();
-                lockedBehind = lastIndex.getAsLong();
+                lockBarrierIndex = lastIndex.getAsLong();
                 if (!queue.isEmpty()) {
                     lock.contend();
                 }

@@ -32,7 +32,7 @@ public final class FollowerCatchUp {
         void sendSnapshot(Message.InstallSnapshot message);
 
         /** Keeps all entries after this index in the log. {@link Long#MAX_VALUE} lifts the limit. */
-        default void keepLogBehind(long index) {}
+        default void keepLogAfter(long index) {}
     }
 
     /** The log keeps nothing for a follower that is silent for longer than this. A restart takes less. */
@@ -129,7 +129,7 @@ public final class FollowerCatchUp {
     }
 
     private void keepLog() {
-        effects.keepLogBehind(followers.values().stream()
+        effects.keepLogAfter(followers.values().stream()
                 .mapToLong(follower -> follower.keptIndex)
                 .min()
                 .orElse(Long.MAX_VALUE));

@@ -57,8 +57,8 @@ public final class QuorumRecovery {
             long lastIndex,
             long lastTerm,
             long committed,
-            StateMachine.AppliedEntry before,
-            StateMachine.AppliedEntry after,
+            StateMachine.AppliedPosition before,
+            StateMachine.AppliedPosition after,
             UUID lineage) {}
 
     /**
@@ -66,7 +66,7 @@ public final class QuorumRecovery {
      *
      * @param log opened by {@link DurableLog#openOffline}
      * @param machine the same object as {@code state}
-     * @throws StateAheadOfLogException when log and state don't belong together
+     * @throws StateLogMismatchException when log and state don't belong together
      */
     public QuorumRecovery(
             DurableLog log, SnapshotFiles files, StateFile state, StateMachine<?> machine, StateCopy copies) {
@@ -77,7 +77,7 @@ public final class QuorumRecovery {
         this.copies = copies;
         installer = SnapshotInstaller.offline(files, log, state, machine);
         installer.recover();
-        StateAheadOfLogException.check(machine.applied(), log);
+        StateLogMismatchException.check(machine.applied(), log);
     }
 
     /** Whether the node is the only voter already. If a crash has interrupted the recovery's last step, does it now. */
@@ -93,7 +93,7 @@ public final class QuorumRecovery {
 
     /** Works out what a recovery would do, without changing anything. */
     public Plan plan(Member self, UUID lineage) {
-        StateMachine.AppliedEntry applied = machine.applied();
+        StateMachine.AppliedPosition applied = machine.applied();
         long last = log.lastIndex();
         long term = Math.max(log.initialHardState().term(), log.term(last));
         return new Plan(
@@ -106,8 +106,8 @@ public final class QuorumRecovery {
     }
 
     /** Returns the index, term and members with which a node continues alone after the entry at {@code lastIndex}. */
-    public static StateMachine.AppliedEntry alone(long lastIndex, long term, Member self) {
-        return new StateMachine.AppliedEntry(
+    public static StateMachine.AppliedPosition alone(long lastIndex, long term, Member self) {
+        return new StateMachine.AppliedPosition(
                 lastIndex + 1, term + TERMS_AHEAD, ConfState.ofVoters(List.of(self.raftId())), List.of(self));
     }
 
@@ -119,7 +119,7 @@ public final class QuorumRecovery {
      * @param first the index, term and members in that file
      */
     public static <S extends StateFile & StateMachine<?>> void install(
-            SnapshotFiles files, DurableLog log, S state, Path restored, StateMachine.AppliedEntry first)
+            SnapshotFiles files, DurableLog log, S state, Path restored, StateMachine.AppliedPosition first)
             throws IOException, InterruptedException {
         files.complete(restored, files.received(first.index(), first.term()));
         SnapshotMetadata metadata = new SnapshotMetadata(first.confState(), first.index(), first.term());
@@ -133,12 +133,12 @@ public final class QuorumRecovery {
      * @throws UncheckedIOException when it failed later; the next start finishes it
      */
     public void carryOut(Plan plan) throws IOException, InterruptedException {
-        StateMachine.AppliedEntry after = plan.after();
+        StateMachine.AppliedPosition after = plan.after();
         Path recovered = files.received(after.index(), after.term());
         files.write("recovered", unfinished -> {
-            StateMachine.AppliedEntry copied = state.copyTo(unfinished);
-            copies.carryOn(unfinished, () -> new Batches(copied.index() + 1), after, plan.lineage());
-            StateMachine.AppliedEntry made = state.inspect(unfinished);
+            StateMachine.AppliedPosition copied = state.copyTo(unfinished);
+            copies.applyAndStartCluster(unfinished, () -> new Batches(copied.index() + 1), after, plan.lineage());
+            StateMachine.AppliedPosition made = state.inspect(unfinished);
             if (!made.equals(after)) {
                 throw new IOException("the recovered state is of " + made + " instead of " + after);
             }

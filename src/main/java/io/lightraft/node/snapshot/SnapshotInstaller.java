@@ -37,17 +37,17 @@ public final class SnapshotInstaller {
     private static final Logger logger = LoggerFactory.getLogger(SnapshotInstaller.class);
 
     /** Replaces the whole state. */
-    public interface Replacement {
+    public interface StateSwap {
 
         /** Replaces the state, and returns the new state's index, term and members. */
-        StateMachine.AppliedEntry run() throws IOException;
+        StateMachine.AppliedPosition run() throws IOException;
     }
 
     /** Pauses applying while the state is replaced. */
     public interface ApplyPause {
 
         /** Finishes the current batch, runs the replacement, and resumes applying after the new state's index. */
-        void replaceState(Replacement replacement) throws IOException, InterruptedException;
+        void replaceState(StateSwap replacement) throws IOException, InterruptedException;
     }
 
     private final SnapshotStore files;
@@ -81,7 +81,7 @@ public final class SnapshotInstaller {
     /** Makes an installer for a process that applies no entries. */
     public static SnapshotInstaller offline(
             SnapshotStore files, DurableLog log, StateFile stateFile, StateMachine<?> stateMachine) {
-        return new SnapshotInstaller(files, log, stateFile, stateMachine, List.of(), Replacement::run);
+        return new SnapshotInstaller(files, log, stateFile, stateMachine, List.of(), StateSwap::run);
     }
 
     /** Installs the snapshot that the core has accepted, or begins the cluster. */
@@ -111,8 +111,8 @@ public final class SnapshotInstaller {
     /** Writes the state before the log, so that a log with entries always has the state that they build on. */
     private void begin(Message.StorageAppend append) throws InterruptedException {
         SnapshotMetadata metadata = append.snapshot().metadata();
-        StateMachine.AppliedEntry first =
-                new StateMachine.AppliedEntry(metadata.index(), metadata.term(), metadata.confState(), firstMembers);
+        StateMachine.AppliedPosition first =
+                new StateMachine.AppliedPosition(metadata.index(), metadata.term(), metadata.confState(), firstMembers);
         try {
             applyPause.replaceState(() -> {
                 stateMachine.bootstrap(first);
@@ -141,7 +141,7 @@ public final class SnapshotInstaller {
 
     private void recover(SnapshotStore.Marker marker) throws IOException {
         Path received = files.received(marker.index(), marker.term());
-        StateMachine.AppliedEntry applied = stateMachine.applied();
+        StateMachine.AppliedPosition applied = stateMachine.applied();
         if (files.has(received) && applied.index() < marker.index()) {
             applied = stateFile.replaceWith(received);
         }

@@ -34,7 +34,7 @@ public final class SnapshotIntake implements SnapshotReceiver {
     public void received(Message.InstallSnapshot message, Path staged) throws IOException {
         SnapshotMetadata metadata = message.snapshot().metadata();
         try {
-            StateMachine.AppliedEntry content = state.inspect(staged);
+            StateMachine.AppliedPosition content = state.inspect(staged);
             if (content.index() != metadata.index()
                     || content.term() != metadata.term()
                     || !content.confState().equals(metadata.confState())) {

@@ -1,7 +1,7 @@
 package io.lightraft.node.snapshot;
 
 import io.lightraft.node.api.DaemonThreads;
-import io.lightraft.node.api.Durations;
+import io.lightraft.node.api.DurationStats;
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.raft.api.Message;
@@ -38,7 +38,7 @@ public final class Snapshots implements AutoCloseable {
     private static final Logger logger = LoggerFactory.getLogger(Snapshots.class);
 
     /** The core sends a snapshot within this time after it has asked for one. */
-    private static final long UNSENT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long UNSENT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
      * The delay before a failed transfer is reported. Without it, a follower with a full disk would keep this node
@@ -63,13 +63,13 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /** Replaces this node's state by the one in a file. */
-    public interface Replacement {
+    public interface SnapshotRestorer {
         void with(Path received) throws IOException, InterruptedException;
     }
 
     private record SnapshotFile(SnapshotMetadata metadata, Path file) {}
 
-    private final Durations durations = new Durations();
+    private final DurationStats durations = new DurationStats();
     private final SnapshotFiles files;
     private final StateFile state;
     private final DurableLog log;
@@ -85,7 +85,7 @@ public final class Snapshots implements AutoCloseable {
 
     private @Nullable SnapshotFile newest;
     private boolean making;
-    private long madeAtNanos = System.nanoTime() - UNSENT_NANOS;
+    private long madeAtNanos = System.nanoTime() - UNSENT_TIMEOUT_NANOS;
 
     /**
      * Creates the snapshot threads of one node.
@@ -114,7 +114,7 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /** How long it took to make snapshots. */
-    public Durations durations() {
+    public DurationStats durations() {
         return durations;
     }
 
@@ -159,7 +159,7 @@ public final class Snapshots implements AutoCloseable {
     private SnapshotMetadata make() throws IOException {
         long start = System.nanoTime();
         SnapshotFile made = files.write("made", unfinished -> {
-            StateMachine.AppliedEntry applied = state.copyTo(unfinished);
+            StateMachine.AppliedPosition applied = state.copyTo(unfinished);
             SnapshotMetadata metadata = new SnapshotMetadata(applied.confState(), applied.index(), applied.term());
             files.complete(unfinished, files.made(metadata));
             return new SnapshotFile(metadata, files.made(metadata));
@@ -272,7 +272,7 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /** Replaces this node's state, which is wrong, by a received snapshot. Snapshots made of the old one are deleted. */
-    public void replaceState(SnapshotMetadata metadata, Replacement replacement) {
+    public void replaceState(SnapshotMetadata metadata, SnapshotRestorer replacement) {
         runExclusively(() -> {
                     replacement.with(files.received(metadata.index(), metadata.term()));
                     setNewest(null);
@@ -310,7 +310,7 @@ public final class Snapshots implements AutoCloseable {
         if (making) {
             return 0;
         }
-        boolean unsent = newest != null && System.nanoTime() - madeAtNanos < UNSENT_NANOS;
+        boolean unsent = newest != null && System.nanoTime() - madeAtNanos < UNSENT_TIMEOUT_NANOS;
         return Stream.concat(transfers.stream(), unsent ? Stream.of(newest) : Stream.empty())
                 .mapToLong(made -> made.metadata().index())
                 .min()

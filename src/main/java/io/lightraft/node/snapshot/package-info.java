@@ -19,7 +19,7 @@
  *     steps that are missing. All connections to the old database are closed before its file is replaced, as one that
  *     stays open would mix the old write-ahead log with the new file.
  * <li><b>A node refuses to start if only its log or only its database was removed</b> ({@code
- *     StateAheadOfLogException}). Its vote is in the log: without it the node could vote twice in a term.
+ *     StateLogMismatchException}). Its vote is in the log: without it the node could vote twice in a term.
  * <li><b>A lost quorum is recovered by a snapshot</b> ({@code QuorumRecovery}): a copy of the state with the whole log
  *     applied, one member, and a term far above any that the lost nodes can have reached. The recovered data also get a
  *     new lineage. Nodes of different lineages refuse to talk to each other, so a lost node that returns with its old

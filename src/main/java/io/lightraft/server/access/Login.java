@@ -67,25 +67,25 @@ public final class Login {
         String key = hash(authorization);
         Verdict known = remembered(key);
         int space = authorization.indexOf(' ');
-        String shown = authorization.substring(space + 1).strip();
+        String credentials = authorization.substring(space + 1).strip();
         if (known != null) {
             return known.user();
         } else if (authorization.regionMatches(true, 0, "Bearer ", 0, space + 1)) {
-            return remember(key, byToken(shown, address));
+            return remember(key, byToken(credentials, address));
         } else if (authorization.regionMatches(true, 0, "Basic ", 0, space + 1)) {
-            return byBasic(key, shown, address);
+            return byBasic(key, credentials, address);
         }
         return null;
     }
 
     /** Checks a Basic login. When many requests bring the same one at once, one checks it and the others wait. */
-    private synchronized @Nullable User byBasic(String key, String shown, String address) {
+    private synchronized @Nullable User byBasic(String key, String credentials, String address) {
         Verdict known = remembered(key);
         if (known != null) {
             return known.user();
         }
         try {
-            String both = new String(Base64.getDecoder().decode(shown), StandardCharsets.UTF_8);
+            String both = new String(Base64.getDecoder().decode(credentials), StandardCharsets.UTF_8);
             int colon = both.indexOf(':');
             if (colon < 0) {
                 return null;
@@ -131,7 +131,7 @@ public final class Login {
         StoredUser user = users.all().get(name);
         String first = users.firstPassword();
         if (first != null && name.equals(Users.FIRST) && isSame(first, password)) {
-            return new User(name, Role.ADMIN);
+            return new User(name, UserRole.ADMIN);
         }
         String hash = user == null ? null : user.passwordHash();
         boolean right = bcrypt.matches(password, hash == null ? NO_HASH : hash) && hash != null;
@@ -141,13 +141,13 @@ public final class Login {
         return right && user != null ? users.describe(name, user) : null;
     }
 
-    private Verdict byToken(String shown, String address) {
-        int dot = shown.indexOf('.');
-        String id = dot < 0 ? "" : shown.substring(0, dot);
+    private Verdict byToken(String credentials, String address) {
+        int dot = credentials.indexOf('.');
+        String id = dot < 0 ? "" : credentials.substring(0, dot);
         StoredToken token = users.token(id);
         StoredUser stored = token == null ? null : users.all().get(token.user());
         if (token != null
-                && isSame(token.hash(), users.hash(token.user(), shown))
+                && isSame(token.hash(), users.hash(token.user(), credentials))
                 && System.currentTimeMillis() < token.expiresAtMillis()) {
             return new Verdict(token.user(), stored, id, token, users.find(token.user()));
         }
@@ -157,7 +157,7 @@ public final class Login {
     }
 
     private void failed(String name, String address) {
-        if (users.areMissing() && !name.equals(Users.FIRST)) {
+        if (users.areUnknown() && !name.equals(Users.FIRST)) {
             throw new UsersUnknownException();
         }
         log.warn(

@@ -11,14 +11,16 @@ import java.util.concurrent.TimeUnit;
  */
 final class LoginThrottle {
 
-    private static final int FREE = 5;
+    private static final int MAX_FREE_FAILURES = 5;
     private static final int MAX_WAIT_SECONDS = 30;
     private static final int MAX_KNOWN = 10_000;
 
     private record Failures(int count, long lastNanos) {
 
         int waitSeconds() {
-            int wait = count < FREE ? 0 : (int) Math.min(MAX_WAIT_SECONDS, 1L << Math.min(count - FREE, 10));
+            int wait = count < MAX_FREE_FAILURES
+                    ? 0
+                    : (int) Math.min(MAX_WAIT_SECONDS, 1L << Math.min(count - MAX_FREE_FAILURES, 10));
             return wait - (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - lastNanos);
         }
     }

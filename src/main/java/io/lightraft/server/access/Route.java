@@ -8,19 +8,19 @@ import org.springframework.web.HttpRequestHandler;
  * A path of the http port, with its handler and the role that it requires.
  *
  * @param path the exact path, or a prefix followed by {@code *}
- * @param taken selects the requests to that path that this route handles; the others go on to the next route
+ * @param filter selects the requests to that path that this route handles; the others go on to the next route
  */
-public record Route(String path, Role role, HttpRequestHandler handler, Predicate<HttpServletRequest> taken) {
+public record Route(String path, UserRole role, HttpRequestHandler handler, Predicate<HttpServletRequest> filter) {
 
     /** A route for all requests to the path. */
-    public Route(String path, Role role, HttpRequestHandler handler) {
+    public Route(String path, UserRole role, HttpRequestHandler handler) {
         this(path, role, handler, request -> true);
     }
 
-    public boolean takes(HttpServletRequest request) {
+    public boolean matches(HttpServletRequest request) {
         String requested = request.getServletPath();
         int last = path.length() - 1;
         boolean leadsTo = path.charAt(last) == '*' ? requested.regionMatches(0, path, 0, last) : requested.equals(path);
-        return leadsTo && taken.test(request);
+        return leadsTo && filter.test(request);
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionTokens {
 
-    static final Duration LIFE = Duration.ofHours(8);
+    static final Duration LIFETIME = Duration.ofHours(8);
     /** The prefix of the ids of these tokens, which distinguishes them from the tokens of programs. */
     static final String PREFIX = "console-";
 
@@ -32,18 +32,18 @@ public final class SessionTokens {
      *
      * @param token to be sent as {@code Authorization: Bearer}
      */
-    public record Session(String token, Instant expires) {}
+    public record LoginSession(String token, Instant expires) {}
 
     /**
      * A token that only this node knows.
      *
      * @param user the user when the token was issued; a change of the password or role makes the token invalid
      */
-    private record Own(StoredToken token, @Nullable StoredUser user) {}
+    private record LocalToken(StoredToken token, @Nullable StoredUser user) {}
 
     private final Users users;
     private final Clock clock;
-    private final Map<String, Own> own = new ConcurrentHashMap<>();
+    private final Map<String, LocalToken> own = new ConcurrentHashMap<>();
 
     SessionTokens(Users users, Clock clock) {
         this.users = users;
@@ -51,8 +51,8 @@ public final class SessionTokens {
     }
 
     /** Issues a token for the user with this name, who has already logged in. */
-    public Session begin(String name) {
-        Instant expires = clock.instant().plus(LIFE);
+    public LoginSession begin(String name) {
+        Instant expires = clock.instant().plus(LIFETIME);
         String id = PREFIX + users.random(Users.ID_BYTES);
         String token = id + "." + users.random(Users.SECRET_BYTES);
         StoredToken stored = new StoredToken(name, users.hash(name, token), expires.toEpochMilli());
@@ -62,10 +62,10 @@ public final class SessionTokens {
             surplus(name).forEach(old -> users.register(old, null, TIMEOUT));
         } catch (ReplicaException e) {
             if (own.size() < MAX_PER_USER * MAX_PER_USER) {
-                own.put(id, new Own(stored, users.all().get(name)));
+                own.put(id, new LocalToken(stored, users.all().get(name)));
             }
         }
-        return new Session(token, expires);
+        return new LoginSession(token, expires);
     }
 
     /** Removes all tokens of a user whose password has changed. */
@@ -96,7 +96,7 @@ public final class SessionTokens {
     /** Returns the token with this id among those that only this node knows, or null if there is none. */
     @Nullable
     StoredToken own(String id) {
-        Own session = own.get(id);
+        LocalToken session = own.get(id);
         return session != null
                         && Objects.equals(
                                 session.user(), users.all().get(session.token().user()))

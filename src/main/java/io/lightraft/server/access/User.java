@@ -6,11 +6,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
 /** A user who has logged in. */
-public record User(String name, Role role, UserLimits limits) {
+public record User(String name, UserRole role, UserLimits limits) {
 
     private static final String ATTRIBUTE = User.class.getName();
 
-    User(String name, Role role) {
+    User(String name, UserRole role) {
         this(name, role, UserLimits.NONE);
     }
 
@@ -20,7 +20,7 @@ public record User(String name, Role role, UserLimits limits) {
     }
 
     /** Lets a session run for the user who sent a request, within that user's limits. */
-    public static void lend(Session session, HttpServletRequest request) {
+    public static void applyTo(Session session, HttpServletRequest request) {
         User user = of(request);
         session.usedBy(() -> describe(request));
         session.limitTo(user == null ? UserLimits.NONE : user.limits());
@@ -42,6 +42,6 @@ public record User(String name, Role role, UserLimits limits) {
     }
 
     public boolean mayWrite() {
-        return role.includes(Role.WRITE);
+        return role.includes(UserRole.WRITE);
     }
 }

@@ -66,7 +66,7 @@ public final class Users {
      *
      * @param tokens when each of the user's tokens expires, by token id
      */
-    public record UserDescription(Role role, boolean hasPassword, UserLimits limits, Map<String, Instant> tokens) {}
+    public record UserDescription(UserRole role, boolean hasPassword, UserLimits limits, Map<String, Instant> tokens) {}
 
     /**
      * A user as the registry stores it.
@@ -75,7 +75,7 @@ public final class Users {
      * @param limits null if an older release saved the user, which doesn't know limits
      */
     record StoredUser(
-            Role role,
+            UserRole role,
             @Nullable String passwordHash,
             @Nullable Limits limits) {}
 
@@ -143,7 +143,7 @@ public final class Users {
     }
 
     /** Whether this node has no data yet, and so knows only the first user, even if the cluster has more. */
-    boolean areMissing() {
+    boolean areUnknown() {
         return isBlank.getAsBoolean();
     }
 
@@ -216,7 +216,7 @@ public final class Users {
     User find(String name) {
         StoredUser user = all().get(name);
         return firstPassword != null && name.equals(FIRST)
-                ? new User(FIRST, Role.ADMIN)
+                ? new User(FIRST, UserRole.ADMIN)
                 : user == null ? null : describe(name, user);
     }
 
@@ -228,7 +228,7 @@ public final class Users {
         return Login.hash(firstPassword != null && name.equals(FIRST) ? token + firstPassword : token);
     }
 
-    public void save(String name, Role role, @Nullable String password, Duration timeout) {
+    public void save(String name, UserRole role, @Nullable String password, Duration timeout) {
         save(name, role, password, Limits.UNCHANGED, timeout);
     }
 
@@ -238,7 +238,7 @@ public final class Users {
      * @param password null keeps the current password
      * @throws ReplicaException.Rejected if the change is not valid; nothing was changed
      */
-    public void save(String name, Role role, @Nullable String password, Limits limits, Duration timeout) {
+    public void save(String name, UserRole role, @Nullable String password, Limits limits, Duration timeout) {
         if (!NAME.matcher(name).matches()) {
             throw new ReplicaException.Rejected(
                     "a name has 1 to 64 letters, digits, dots, @, - and _. Nothing was changed.");
@@ -251,7 +251,7 @@ public final class Users {
         checkNotFirst(name);
         catchUp(timeout);
         StoredUser before = all().get(name);
-        if (role != Role.ADMIN) {
+        if (role != UserRole.ADMIN) {
             checkAdminStays(name);
         }
         String hash = password != null ? bcrypt.encode(password) : before == null ? null : before.passwordHash();
@@ -344,7 +344,7 @@ public final class Users {
         boolean stays = firstPassword != null
                 || all().entrySet().stream()
                         .anyMatch(user -> !user.getKey().equals(without)
-                                && user.getValue().role() == Role.ADMIN);
+                                && user.getValue().role() == UserRole.ADMIN);
         if (!stays) {
             throw new ReplicaException.Rejected("there would be no admin, so nobody could manage the users. Nothing was"
                     + " changed; make another admin first.");

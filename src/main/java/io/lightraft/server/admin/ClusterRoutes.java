@@ -1,8 +1,8 @@
 package io.lightraft.server.admin;
 
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.SessionTokens;
 import io.lightraft.server.access.User;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.server.console.ClusterView;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,9 +39,9 @@ final class ClusterRoutes {
         refuseToken(request.request().headers().firstHeader(HttpHeaders.AUTHORIZATION));
         User user = User.of(request.request().servletRequest());
         Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("role", (user == null ? Role.ADMIN : user.role()).toString());
+        answer.put("role", (user == null ? UserRole.ADMIN : user.role()).toString());
         if (user != null) {
-            SessionTokens.Session session = sessions.begin(user.name());
+            SessionTokens.LoginSession session = sessions.begin(user.name());
             answer.put("name", user.name());
             answer.put("token", session.token());
             answer.put("expires", session.expires().toString());

@@ -27,7 +27,7 @@ final class LeaderForwarding {
     private static final String HOPS_HEADER = "Lightraft-Forwarded";
 
     private static final int MAX_HOPS = 2;
-    private static final Duration SPARE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
 
     private final Supplier<ReplicaStatus> status;
     private final NodeClient client;
@@ -49,7 +49,7 @@ final class LeaderForwarding {
             throw unavailable("the leader is changing. Nothing was done; ask again.");
         }
         HttpRequest forwarded = client.toSamePath(leader, request.servletRequest())
-                .timeout(new AdminRequest(request).timeout().plus(SPARE))
+                .timeout(new AdminRequest(request).timeout().plus(TIMEOUT_MARGIN))
                 .header(HOPS_HEADER, String.valueOf(hops + 1))
                 .method(request.method().name(), BodyPublishers.ofByteArray(new AdminRequest(request).body()))
                 .build();

@@ -1,6 +1,6 @@
 package io.lightraft.server.admin;
 
-import io.lightraft.server.access.Role;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.server.access.Users;
 import io.lightraft.server.access.Users.Limits;
 import io.lightraft.server.access.Users.UserDescription;
@@ -92,8 +92,8 @@ final class UserRoutes {
         return value == null ? null : value.asInt();
     }
 
-    private static Role role(String name) {
-        for (Role role : List.of(Role.METRICS, Role.READ, Role.WRITE, Role.ADMIN)) {
+    private static UserRole role(String name) {
+        for (UserRole role : List.of(UserRole.METRICS, UserRole.READ, UserRole.WRITE, UserRole.ADMIN)) {
             if (role.toString().equals(name)) {
                 return role;
             }

@@ -20,19 +20,20 @@ public final class ClusterView {
      * @param slowMillis the duration from which a statement counts as slow on that node; null if none ever does
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record SlowOfNode(int nodeId, @Nullable Long slowMillis, List<SlowStatement> statements) {}
+    public record NodeSlowStatements(int nodeId, @Nullable Long slowMillis, List<SlowStatement> statements) {}
 
     /**
      * The slow statements of all nodes.
      *
      * @param unanswered the members that gave no answer
      */
-    public record Slow(List<Integer> unanswered, List<SlowOfNode> nodes) {}
+    public record SlowStatementReport(List<Integer> unanswered, List<NodeSlowStatements> nodes) {}
 
     private final String cluster;
     private final NodeAnswers answers;
     private final SharedAnswer<ClusterState> state = new SharedAnswer<>(this::readState, System::nanoTime);
-    private final SharedAnswer<Slow> slow = new SharedAnswer<>(this::readSlowStatements, System::nanoTime);
+    private final SharedAnswer<SlowStatementReport> slow =
+            new SharedAnswer<>(this::readSlowStatements, System::nanoTime);
     /** The commit index at the previous poll, used to find the nodes that lag. */
     private long committedBefore;
 
@@ -46,7 +47,7 @@ public final class ClusterView {
         return state.get();
     }
 
-    public Slow slowStatements() {
+    public SlowStatementReport slowStatements() {
         return slow.get();
     }
 
@@ -86,16 +87,16 @@ public final class ClusterView {
         return newest;
     }
 
-    private Slow readSlowStatements() {
+    private SlowStatementReport readSlowStatements() {
         ReplicaStatus now = answers.status();
         Map<Integer, @Nullable SlowAnswer> told = answers.ask(now, Question.SLOW_STATEMENTS, SlowAnswer.class);
-        List<SlowOfNode> nodes = new ArrayList<>();
+        List<NodeSlowStatements> nodes = new ArrayList<>();
         told.forEach((id, answer) -> {
             if (answer != null) {
-                nodes.add(new SlowOfNode(id, answer.slowMillis(), answer.statements()));
+                nodes.add(new NodeSlowStatements(id, answer.slowMillis(), answer.statements()));
             }
         });
-        return new Slow(unanswered(told), nodes);
+        return new SlowStatementReport(unanswered(told), nodes);
     }
 
     private static List<Integer> unanswered(Map<Integer, ?> answers) {

@@ -1,7 +1,7 @@
 package io.lightraft.server.console;
 
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.Route;
+import io.lightraft.server.access.UserRole;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -67,9 +67,9 @@ public final class ConsolePages {
 
     public List<Route> routes() {
         return List.of(
-                new Route("/", Role.ANYBODY, ConsolePages::redirect, ConsolePages::wantsHtml),
-                new Route("/console", Role.ANYBODY, ConsolePages::redirect),
-                new Route(PATH + "*", Role.ANYBODY, this::serve));
+                new Route("/", UserRole.ANYBODY, ConsolePages::redirect, ConsolePages::wantsHtml),
+                new Route("/console", UserRole.ANYBODY, ConsolePages::redirect),
+                new Route(PATH + "*", UserRole.ANYBODY, this::serve));
     }
 
     /** Whether the request comes from a browser. Browsers ask for HTML, programs don't. */

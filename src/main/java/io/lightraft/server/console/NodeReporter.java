@@ -21,7 +21,7 @@ public final class NodeReporter {
 
     private static final int CERTIFICATE_WARNING_DAYS = 30;
     /** How long to wait for a report in progress. It is as long as the asking node waits for the answer. */
-    private static final long PATIENCE_MILLIS = 800;
+    private static final long REPORT_TIMEOUT_MILLIS = 800;
 
     /**
      * What other parts of this node know about its state.
@@ -69,7 +69,7 @@ public final class NodeReporter {
      */
     public NodeReport report() throws IOException {
         try {
-            if (!making.tryAcquire(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (!making.tryAcquire(REPORT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
                 throw new IOException("the last report isn't there yet");
             }
         } catch (InterruptedException e) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Caches an answer for a second, and shares it among all who ask meanwhile. Thread-safe. */
 final class SharedAnswer<T> implements Supplier<T> {
 
-    private static final long LIFE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Supplier<T> source;
     private final LongSupplier nanoTime;
@@ -25,7 +25,7 @@ final class SharedAnswer<T> implements Supplier<T> {
     public synchronized T get() {
         long now = nanoTime.getAsLong();
         T known = last;
-        if (known == null || now - askedNanos >= LIFE_NANOS) {
+        if (known == null || now - askedNanos >= LIFETIME_NANOS) {
             known = source.get();
             last = known;
             askedNanos = nanoTime.getAsLong(); // not "now": computing may take longer than the answer is cached

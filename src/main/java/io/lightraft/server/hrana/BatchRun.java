@@ -58,7 +58,7 @@ final class BatchRun implements Condition.Progress {
         return !session.isInTransaction();
     }
 
-    void run() throws IOException {
+    void runSteps() throws IOException {
         int next = 0;
         while (next < steps.size()) {
             Condition condition = steps.get(next).condition();

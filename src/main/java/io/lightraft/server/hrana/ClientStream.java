@@ -29,14 +29,14 @@ public final class ClientStream {
     final SqlEngine engine;
     final Session session = new Session(Settings.NONE.with(Setting.FOREIGN_KEYS, true));
     private final Map<Integer, String> texts = new HashMap<>();
-    private final @Nullable HranaException over;
+    private final @Nullable HranaException expiredError;
     private boolean begun;
     /** The options of the current request. */
     RequestOptions options = RequestOptions.NONE;
 
     ClientStream(SqlEngine engine) {
         this.engine = engine;
-        over = null;
+        expiredError = null;
     }
 
     /**
@@ -52,15 +52,15 @@ public final class ClientStream {
     /**
      * Creates a stand-in for a stream that can't be reached any more.
      *
-     * @param over the error with which every statement fails
+     * @param expiredError the error with which every statement fails
      */
-    ClientStream(SqlEngine engine, HranaException over) {
+    ClientStream(SqlEngine engine, HranaException expiredError) {
         this.engine = engine;
-        this.over = over;
+        this.expiredError = expiredError;
     }
 
     boolean isOver() {
-        return over != null;
+        return expiredError != null;
     }
 
     /**
@@ -71,7 +71,7 @@ public final class ClientStream {
      */
     public void run(Batch batch, ReadOptions reading, @Nullable String key, StepSink sink) throws IOException {
         options = new RequestOptions(reading, true);
-        new BatchRun(this, key == null ? null : new IdempotencyHeader(key), batch, sink).run();
+        new BatchRun(this, key == null ? null : new IdempotencyHeader(key), batch, sink).runSteps();
     }
 
     /** Describes a statement's parameters and columns, without running it. Failures are thrown; see {@link #error}. */
@@ -126,8 +126,8 @@ public final class ClientStream {
      * @throws HranaException unless there is either a text or the id of a stored text
      */
     String text(@Nullable String sql, @Nullable Integer id) {
-        if (over != null) {
-            throw over;
+        if (expiredError != null) {
+            throw expiredError;
         }
         String text = id == null ? sql : texts.get(id);
         if (text == null || id != null && sql != null) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientStreams implements AutoCloseable {
 
-    private static final long LIFE_NANOS = Duration.ofHours(1).toNanos();
+    private static final long LIFETIME_NANOS = Duration.ofHours(1).toNanos();
     private static final long MAX_BYTES = 32 << 20;
     private static final int SECRET_BYTES = 16;
     private static final Pattern BATON = Pattern.compile("([0-9]{1,9})\\..*");
@@ -74,7 +74,7 @@ final class ClientStreams implements AutoCloseable {
     }
 
     private boolean isOver(IdleStream one) {
-        return bytes > MAX_BYTES || System.nanoTime() - one.sinceNanos > LIFE_NANOS;
+        return bytes > MAX_BYTES || System.nanoTime() - one.sinceNanos > LIFETIME_NANOS;
     }
 
     /**

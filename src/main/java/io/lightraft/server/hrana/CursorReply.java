@@ -1,6 +1,6 @@
 package io.lightraft.server.hrana;
 
-import io.lightraft.server.hrana.request.StreamRequests;
+import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.command.Column;
 import java.io.IOException;
 import java.util.List;
@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /** Answers a Hrana cursor request: streams the results of a batch as lines of JSON. The first line has the baton. */
-final class CursorReply implements Reply, StepSink {
+final class CursorReply implements ReplyWriter, StepSink {
 
     private final BatchRun batch;
     private final @Nullable String nextBaton;
     private final JsonGenerator json;
 
     CursorReply(
-            StreamRequests body,
+            HranaRequestBody body,
             ClientStream stream,
             @Nullable IdempotencyHeader key,
             @Nullable String nextBaton,
@@ -26,12 +26,12 @@ final class CursorReply implements Reply, StepSink {
     }
 
     @Override
-    public void run() throws IOException {
+    public void writeResults() throws IOException {
         json.writeStartObject();
         json.writeStringProperty("baton", nextBaton);
         json.writeNullProperty("base_url");
         json.writeEndObject();
-        batch.run();
+        batch.runSteps();
     }
 
     private void begin(String type) {

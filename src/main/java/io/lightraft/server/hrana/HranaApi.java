@@ -4,8 +4,8 @@ import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.NodeClient;
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.Route;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.SqlEngine;
 import java.util.List;
 import java.util.function.Supplier;
@@ -43,19 +43,19 @@ public final class HranaApi implements AutoCloseable {
         HttpRequestHandler welcome =
                 text("This is a node of Lightraft: SQLite, replicated. GET /openapi.yaml describes what it answers.\n");
         routes = List.of(
-                new Route("/v2", Role.ANYBODY, spoken),
-                new Route("/v3", Role.ANYBODY, spoken),
-                new Route("/v2/pipeline", Role.READ, pipeline),
-                new Route("/v3/pipeline", Role.READ, pipeline),
-                new Route("/v3/cursor", Role.READ, cursor),
+                new Route("/v2", UserRole.ANYBODY, spoken),
+                new Route("/v3", UserRole.ANYBODY, spoken),
+                new Route("/v2/pipeline", UserRole.READ, pipeline),
+                new Route("/v3/pipeline", UserRole.READ, pipeline),
+                new Route("/v3/cursor", UserRole.READ, cursor),
                 // Any method but POST comes from a person with a browser, or from a health check.
                 new Route(
                         "/",
-                        Role.READ,
+                        UserRole.READ,
                         (request, response) -> (request.getMethod().equals("POST") ? simple : welcome)
                                 .handleRequest(request, response)),
-                new Route("/health", Role.ANYBODY, text("")),
-                new Route("/version", Role.ANYBODY, text(version == null ? "Lightraft" : "Lightraft " + version)));
+                new Route("/health", UserRole.ANYBODY, text("")),
+                new Route("/version", UserRole.ANYBODY, text(version == null ? "Lightraft" : "Lightraft " + version)));
     }
 
     private static HttpRequestHandler text(String text) {

@@ -1,6 +1,7 @@
 package io.lightraft.server.hrana;
 
 import io.lightraft.server.hrana.request.Batch;
+import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.server.hrana.request.StreamRequest;
 import io.lightraft.server.hrana.request.StreamRequest.CloseSql;
 import io.lightraft.server.hrana.request.StreamRequest.Describe;
@@ -9,7 +10,6 @@ import io.lightraft.server.hrana.request.StreamRequest.GetAutocommit;
 import io.lightraft.server.hrana.request.StreamRequest.RunBatch;
 import io.lightraft.server.hrana.request.StreamRequest.Sequence;
 import io.lightraft.server.hrana.request.StreamRequest.StoreSql;
-import io.lightraft.server.hrana.request.StreamRequests;
 import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.api.Description;
 import io.lightraft.sql.api.ResultSink;
@@ -25,7 +25,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.exc.JacksonIOException;
 
 /** Answers a Hrana pipeline: runs its requests one by one, also after a failure, and writes a result for each. */
-final class PipelineReply implements Reply {
+final class PipelineReply implements ReplyWriter {
 
     private final List<StreamRequest> requests;
     private final ClientStream stream;
@@ -34,7 +34,7 @@ final class PipelineReply implements Reply {
     private final JsonGenerator json;
 
     PipelineReply(
-            StreamRequests body,
+            HranaRequestBody body,
             ClientStream stream,
             @Nullable IdempotencyHeader key,
             @Nullable String nextBaton,
@@ -47,12 +47,12 @@ final class PipelineReply implements Reply {
     }
 
     @Override
-    public void run() throws IOException {
+    public void writeResults() throws IOException {
         json.writeStartObject();
         json.writeName("results");
         json.writeStartArray();
         for (StreamRequest request : requests) {
-            run(request);
+            answer(request);
         }
         json.writeEndArray();
     }
@@ -64,12 +64,12 @@ final class PipelineReply implements Reply {
         json.writeEndObject();
     }
 
-    private void run(StreamRequest request) throws IOException {
+    private void answer(StreamRequest request) throws IOException {
         if (request instanceof Execute execute) {
-            new BatchRun(stream, key, Batch.of(execute.stmt()), new ResultBuffer(new ExecuteWriter(json))).run();
+            new BatchRun(stream, key, Batch.of(execute.stmt()), new ResultBuffer(new ExecuteWriter(json))).runSteps();
         } else if (request instanceof RunBatch run) {
             BatchWriter results = new BatchWriter(json);
-            new BatchRun(stream, key, run.batch(), new ResultBuffer(results)).run();
+            new BatchRun(stream, key, run.batch(), new ResultBuffer(results)).runSteps();
             results.finish(run.batch().steps().size());
         } else {
             runWithoutRows(request);

@@ -3,8 +3,8 @@ package io.lightraft.server.hrana;
 import io.lightraft.server.hrana.request.Batch;
 import io.lightraft.server.hrana.request.Batch.Step;
 import io.lightraft.server.hrana.request.Condition;
+import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.server.hrana.request.SimpleStatement;
-import io.lightraft.server.hrana.request.StreamRequests;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import tools.jackson.core.JsonGenerator;
  * Answers libSQL's older and simpler interface, which DBeaver's driver uses: an array with a result for each statement. All
  * statements are one transaction; an error in the place of a result says that nothing was done.
  */
-final class SimpleReply implements Reply, StepSink {
+final class SimpleReply implements ReplyWriter, StepSink {
 
     private final BatchRun batch;
     private final int statements;
@@ -28,7 +28,7 @@ final class SimpleReply implements Reply, StepSink {
 
     /** @throws HranaException for a statement that begins or ends a transaction */
     SimpleReply(
-            StreamRequests body,
+            HranaRequestBody body,
             ClientStream stream,
             @Nullable IdempotencyHeader key,
             @Nullable String nextBaton,
@@ -49,9 +49,9 @@ final class SimpleReply implements Reply, StepSink {
     }
 
     @Override
-    public void run() throws IOException {
+    public void writeResults() throws IOException {
         json.writeStartArray();
-        batch.run();
+        batch.runSteps();
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.User;
-import io.lightraft.server.hrana.request.StreamRequests;
+import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.api.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -30,9 +30,9 @@ final class StreamHandler implements HttpRequestHandler {
      * a normal reply, too: Rust clients would reuse the baton forever after any status but 200. In version 2 only an
      * error status stops clients from going on outside the transaction that they believe is open.
      */
-    private static final String TELLS_OF_TRANSACTIONS = "/v3/";
+    private static final String V3_PREFIX = "/v3/";
 
-    private final Reply.Kind kind;
+    private final ReplyWriter.Kind kind;
     private final String contentType;
     private final boolean keepsStreams;
     private final ClientStreams streams;
@@ -47,7 +47,7 @@ final class StreamHandler implements HttpRequestHandler {
      * @param keepsStreams whether the replies have a baton, with which a client can continue its stream
      */
     StreamHandler(
-            Reply.Kind kind,
+            ReplyWriter.Kind kind,
             String contentType,
             boolean keepsStreams,
             ClientStreams streams,
@@ -67,7 +67,7 @@ final class StreamHandler implements HttpRequestHandler {
     public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {
         try (RequestMemory.Share memory = bodies.share(ReadOptions.DEFAULT.timeout())) {
             byte[] bytes = bodies.read(request, memory);
-            StreamRequests body = Json.read(bytes, StreamRequests.class);
+            HranaRequestBody body = Json.read(bytes, HranaRequestBody.class);
             RequestOptions options = RequestOptions.of(request);
             String baton = body.baton() == null ? StreamUrl.baton(request) : body.baton();
             Integer node = streams.otherNode(baton);
@@ -79,19 +79,19 @@ final class StreamHandler implements HttpRequestHandler {
                     forwarding.forward(node, bytes, request, response);
                 }
             } catch (HranaException e) {
-                if (!request.getRequestURI().startsWith(TELLS_OF_TRANSACTIONS)) {
+                if (!request.getRequestURI().startsWith(V3_PREFIX)) {
                     throw e;
                 }
                 stream = streams.expiredStream(e);
             }
             if (stream != null) {
-                checkRoom(stream, baton);
+                checkCapacity(stream, baton);
                 stream.options = options;
                 answer(body, stream, request, response);
             }
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone
-        } catch (BodyReader.TooLong e) {
+        } catch (BodyReader.BodyTooLongException e) {
             refuse(
                     response,
                     HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE,
@@ -108,12 +108,12 @@ final class StreamHandler implements HttpRequestHandler {
      * Refuses the request if the node is too busy, and then keeps its stream under the same baton. A stream with an
      * open transaction is never refused.
      */
-    private void checkRoom(ClientStream stream, @Nullable String baton) {
+    private void checkCapacity(ClientStream stream, @Nullable String baton) {
         if (stream.isInTransaction()) {
             return;
         }
         try {
-            clients.checkRoom();
+            clients.checkCapacity();
         } catch (ReplicaException.Busy e) {
             if (baton != null && !stream.isOver()) {
                 streams.keep(baton, stream);
@@ -131,10 +131,10 @@ final class StreamHandler implements HttpRequestHandler {
     }
 
     private void answer(
-            StreamRequests body, ClientStream stream, HttpServletRequest request, HttpServletResponse response)
+            HranaRequestBody body, ClientStream stream, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         User user = User.of(request);
-        User.lend(stream.session, request);
+        User.applyTo(stream.session, request);
         stream.session.forbidWrites(user != null && !user.mayWrite());
         boolean closes = !keepsStreams || body.closes() || stream.isOver();
         String nextBaton = streams.newBaton();
@@ -145,8 +145,8 @@ final class StreamHandler implements HttpRequestHandler {
             response.setContentType(contentType);
             OutputStream out = response.getOutputStream();
             JsonGenerator json = Json.generator(out);
-            Reply reply = kind.to(body, stream, IdempotencyHeader.of(request), closes ? null : nextBaton, json);
-            reply.run();
+            ReplyWriter reply = kind.to(body, stream, IdempotencyHeader.of(request), closes ? null : nextBaton, json);
+            reply.writeResults();
             answered.run(); // before another request can use the stream
             if (stream.session.isInTransaction()
                     && System.nanoTime() - startNanos > PATIENT_NANOS

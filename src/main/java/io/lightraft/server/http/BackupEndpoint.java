@@ -55,7 +55,7 @@ final class BackupEndpoint implements ApiHandler.Endpoint {
         try {
             return backups.take(options, small);
         } catch (IOException e) {
-            throw new HttpError(HttpError.NO_ROOM, "no backup: " + e.getMessage());
+            throw new HttpError(HttpError.INSUFFICIENT_STORAGE, "no backup: " + e.getMessage());
         }
     }
 

@@ -35,7 +35,7 @@ import org.springframework.web.cors.DefaultCorsProcessor;
 public final class BrowserGuard {
 
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]*|\\[.*");
-    private static final Duration PREFLIGHT_LIFE = Duration.ofHours(1);
+    private static final Duration PREFLIGHT_LIFETIME = Duration.ofHours(1);
 
     private final Set<String> hosts;
     private final Supplier<ReplicaStatus> status;
@@ -54,7 +54,7 @@ public final class BrowserGuard {
         allowed.setAllowedOrigins(origins);
         allowed.setAllowedMethods(List.of(CorsConfiguration.ALL));
         allowed.setAllowedHeaders(List.of(CorsConfiguration.ALL));
-        allowed.setMaxAge(PREFLIGHT_LIFE);
+        allowed.setMaxAge(PREFLIGHT_LIFETIME);
     }
 
     /** Whether the request may go on. If not, it has already been answered. */

@@ -49,7 +49,7 @@ final class FrontServlet extends HttpServlet {
             return;
         }
         for (Route route : routes) {
-            if (route.takes(request)) {
+            if (route.matches(request)) {
                 if (logins.admits(request, response, route.role())) {
                     answer(route, request, response);
                 }

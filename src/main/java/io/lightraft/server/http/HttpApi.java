@@ -3,8 +3,8 @@ package io.lightraft.server.http;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.Route;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.backup.Backups;
 import io.lightraft.sql.backup.Loads;
@@ -32,25 +32,25 @@ public final class HttpApi {
         NodeEndpoints nodes = new NodeEndpoints(status, engine);
         ReadyEndpoints ready = new ReadyEndpoints(status, engine);
         return List.of(
-                post("/db/execute*", Role.WRITE, sql::execute),
-                new Route("/db/query*", Role.READ, new ApiHandler(Set.of("GET", "POST"), sql::query)),
-                post("/db/request*", Role.WRITE, sql::request),
-                get("/db/backup*", Role.READ, new BackupEndpoint(backups)),
-                post("/db/load*", Role.WRITE, new LoadEndpoint(loads, clients)),
-                get("/status*", Role.METRICS, nodes::status),
-                get("/nodes*", Role.METRICS, nodes::nodes),
-                get("/leader*", Role.METRICS, nodes::leader),
-                get("/readyz*", Role.ANYBODY, ready::ready),
-                get("/livez*", Role.ANYBODY, ready::live),
-                get("/openapi.yaml", Role.ANYBODY, (request, parameters, response) -> describe(response)));
+                post("/db/execute*", UserRole.WRITE, sql::execute),
+                new Route("/db/query*", UserRole.READ, new ApiHandler(Set.of("GET", "POST"), sql::query)),
+                post("/db/request*", UserRole.WRITE, sql::request),
+                get("/db/backup*", UserRole.READ, new BackupEndpoint(backups)),
+                post("/db/load*", UserRole.WRITE, new LoadEndpoint(loads, clients)),
+                get("/status*", UserRole.METRICS, nodes::status),
+                get("/nodes*", UserRole.METRICS, nodes::nodes),
+                get("/leader*", UserRole.METRICS, nodes::leader),
+                get("/readyz*", UserRole.ANYBODY, ready::ready),
+                get("/livez*", UserRole.ANYBODY, ready::live),
+                get("/openapi.yaml", UserRole.ANYBODY, (request, parameters, response) -> describe(response)));
     }
 
-    private static Route get(String path, Role role, ApiHandler.Endpoint endpoint) {
+    private static Route get(String path, UserRole role, ApiHandler.Endpoint endpoint) {
         // Health checks use HEAD; Tomcat leaves the body out.
         return new Route(path, role, new ApiHandler(Set.of("GET", "HEAD"), endpoint));
     }
 
-    private static Route post(String path, Role role, ApiHandler.Endpoint endpoint) {
+    private static Route post(String path, UserRole role, ApiHandler.Endpoint endpoint) {
         return new Route(path, role, new ApiHandler(Set.of("POST"), endpoint));
     }
 

@@ -4,7 +4,7 @@ package io.lightraft.server.http;
 final class HttpError extends RuntimeException {
 
     /** The status for a full disk: 507, Insufficient Storage. */
-    static final int NO_ROOM = 507;
+    static final int INSUFFICIENT_STORAGE = 507;
 
     private final int status;
 

@@ -2,13 +2,13 @@ package io.lightraft.server.http;
 
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.Route;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.tls.RefusedCertificates;
 import io.lightraft.tls.Tls;
+import io.lightraft.tomcat.DrainBodyValve;
 import io.lightraft.tomcat.StayingProtocol;
 import io.lightraft.tomcat.TomcatPort;
-import io.lightraft.tomcat.UnreadBody;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class HttpListener implements AutoCloseable {
     private static final int MAX_HEAD_BYTES = 64 << 10;
 
     /** How long a client may be silent in the middle of a request, or before its first one. */
-    private static final int SILENCE_MILLIS = 20_000;
+    private static final int READ_TIMEOUT_MILLIS = 20_000;
 
     /**
      * The most threads for requests. Each write that waits for a leader holds one, and a node without a majority still
@@ -34,7 +34,7 @@ public final class HttpListener implements AutoCloseable {
      */
     private static final int MAX_THREADS = 1_000;
 
-    private static final int LAST_LOOKS = 10;
+    private static final int MAX_DRAIN_POLLS = 10;
     private static final int POLL_MILLIS = 100;
     private static final int HEAP_BYTES_PER_CONNECTION = 256 << 10;
 
@@ -63,14 +63,14 @@ public final class HttpListener implements AutoCloseable {
             throws IOException {
         List<Route> routes = new ArrayList<>(sql);
         // Health probes usually can't log in.
-        routes.add(new Route("/actuator/health/liveness", Role.ANYBODY, management));
-        routes.add(new Route("/actuator/health/readiness", Role.ANYBODY, management));
-        routes.add(new Route("/actuator*", Role.METRICS, management));
+        routes.add(new Route("/actuator/health/liveness", UserRole.ANYBODY, management));
+        routes.add(new Route("/actuator/health/readiness", UserRole.ANYBODY, management));
+        routes.add(new Route("/actuator*", UserRole.METRICS, management));
         // The console needs these, so they are open to every user who may see anything.
-        routes.add(new Route("/admin/cluster", Role.METRICS, management));
-        routes.add(new Route("/admin/login", Role.METRICS, management));
-        routes.add(new Route("/admin/slow", Role.READ, management));
-        routes.add(new Route("/admin*", Role.ADMIN, management));
+        routes.add(new Route("/admin/cluster", UserRole.METRICS, management));
+        routes.add(new Route("/admin/login", UserRole.METRICS, management));
+        routes.add(new Route("/admin/slow", UserRole.READ, management));
+        routes.add(new Route("/admin*", UserRole.ADMIN, management));
         this.routes = List.copyOf(routes);
         front = new FrontServlet(nodeIndex, guard, new LoginGuard(login), routes);
         server = new TomcatPort(host, port, HEAP_BYTES_PER_CONNECTION, HttpListener::configure);
@@ -79,7 +79,7 @@ public final class HttpListener implements AutoCloseable {
             server.protocol().setFailedHandshakes(new RefusedCertificates()::handshakeFailed);
         }
         server.context().getPipeline().addValve(clients);
-        UnreadBody.install(server); // before ErrorReplies, so that it reads the body after an error reply, too
+        DrainBodyValve.install(server); // before ErrorReplies, so that it reads the body after an error reply, too
         ErrorReplies.install(server.context());
         server.add("/", front);
     }
@@ -88,7 +88,7 @@ public final class HttpListener implements AutoCloseable {
         protocol.setMaxHttpRequestHeaderSize(MAX_HEAD_BYTES);
         // SQL in a URL, as people type it.
         protocol.setRelaxedQueryChars("\"<>[\\]^`{|}");
-        protocol.setConnectionTimeout(SILENCE_MILLIS);
+        protocol.setConnectionTimeout(READ_TIMEOUT_MILLIS);
         protocol.setMaxThreads(MAX_THREADS);
     }
 
@@ -116,8 +116,8 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /** Makes Spring MVC's paths answer 404. For an embedded node, whose application has an actuator of its own. */
-    public void hasNoManagement() {
-        management.isElsewhere();
+    public void disableManagement() {
+        management.disable();
     }
 
     /**
@@ -133,7 +133,7 @@ public final class HttpListener implements AutoCloseable {
         try {
             // A client that sends requests without a pause still has to learn that its connection ends.
             long answered = -1;
-            for (int i = 0; i < LAST_LOOKS && front.requests() != answered; i++) {
+            for (int i = 0; i < MAX_DRAIN_POLLS && front.requests() != answered; i++) {
                 answered = front.requests();
                 Thread.sleep(POLL_MILLIS);
             }

@@ -60,9 +60,9 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
     private @Nullable StatementResult load(
             HttpServletRequest request, boolean replace, ReadOptions options, HttpServletResponse response)
             throws BadRequestException {
-        clients.checkRoom();
+        clients.checkCapacity();
         Session session = new Session();
-        User.lend(session, request);
+        User.applyTo(session, request);
         try (ReceivedDatabase received = loads.receive(request.getInputStream(), request.getContentLengthLong())) {
             Runnable answered = clients.watch(request, session::cancel);
             try {
@@ -83,7 +83,7 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
         } catch (BadRequestException e) {
             throw e; // the client is gone, or its body ends too early
         } catch (IOException e) {
-            throw new HttpError(HttpError.NO_ROOM, "not loaded: " + e.getMessage());
+            throw new HttpError(HttpError.INSUFFICIENT_STORAGE, "not loaded: " + e.getMessage());
         }
     }
 

@@ -1,9 +1,9 @@
 package io.lightraft.server.http;
 
 import io.lightraft.server.access.Login;
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.TooManyLoginsException;
 import io.lightraft.server.access.User;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.server.access.UsersUnknownException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -32,9 +32,9 @@ final class LoginGuard {
     }
 
     /** Whether the request may go on. If not, it has already been answered. */
-    boolean admits(HttpServletRequest request, HttpServletResponse response, Role needed) throws IOException {
+    boolean admits(HttpServletRequest request, HttpServletResponse response, UserRole needed) throws IOException {
         User user = null;
-        if (needed != Role.ANYBODY && login.isNeeded()) {
+        if (needed != UserRole.ANYBODY && login.isNeeded()) {
             String shown = request.getHeader("Authorization");
             try {
                 user = shown == null ? null : login.byHeader(shown, request.getRemoteAddr());
@@ -69,7 +69,7 @@ final class LoginGuard {
             }
             user.remember(request);
         }
-        if (needed == Role.ADMIN || request.getServletPath().equals("/admin/login")) {
+        if (needed == UserRole.ADMIN || request.getServletPath().equals("/admin/login")) {
             logCall(request);
         }
         return true;

@@ -36,7 +36,7 @@ final class ManagementHandler implements HttpRequestHandler {
     }
 
     /** Notes that Spring MVC will never start here, as the embedding application has an actuator of its own. */
-    void isElsewhere() {
+    void disable() {
         spring.cancel(false);
     }
 

@@ -38,7 +38,7 @@ final class QualifiedColumns implements ResultSink {
      * Wraps a sink so that it gets qualified column names. The tables are looked up beforehand: queries don't report
      * them, as that would slow down every query.
      */
-    static ResultSink before(
+    static ResultSink wrap(
             ResultSink sink, SqlEngine engine, Session session, List<Statement> statements, ReadOptions options)
             throws IOException {
         List<List<Column>> described = new ArrayList<>();

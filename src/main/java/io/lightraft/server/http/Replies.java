@@ -33,7 +33,7 @@ final class Replies {
         try {
             work.run(results);
             results.finish(null);
-        } catch (ResultWriter.Enough e) {
+        } catch (ResultWriter.StopResultsException e) {
             results.finish(null);
         } catch (ReplicaException.Rejected e) {
             // A stale read, which rqlite's clients know as an error of the envelope. Nothing was read yet.
@@ -84,7 +84,7 @@ final class Replies {
     private static int status(RuntimeException failure) {
         if (failure instanceof HttpError error) {
             return error.status();
-        } else if (failure instanceof BodyReader.TooLong) {
+        } else if (failure instanceof BodyReader.BodyTooLongException) {
             return HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE;
         } else if (failure instanceof ReplicaException.Rejected) {
             return HttpServletResponse.SC_BAD_REQUEST;

@@ -65,7 +65,7 @@ final class RequestBody {
      *
      * @param mayBeEmpty whether a request without statements is valid
      * @throws HttpError 400 if the body can't be parsed
-     * @throws BodyReader.TooLong if the body is too long, before all of it is in memory
+     * @throws BodyReader.BodyTooLongException if the body is too long, before all of it is in memory
      */
     List<Statement> statements(HttpServletRequest request, RequestMemory.Share share, boolean mayBeEmpty)
             throws IOException {

@@ -110,7 +110,7 @@ final class SqlEndpoints {
                 response,
                 query.format(),
                 query.has("transaction"),
-                results -> run(statements, request, query, options, results, (session, sink) -> {
+                results -> inNewSession(statements, request, query, options, results, (session, sink) -> {
                     engine.query(session, statements, options, sink);
                 }));
     }
@@ -125,7 +125,7 @@ final class SqlEndpoints {
         String error = null;
         try {
             ReadOptions reads = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout());
-            run(statements, request, query, reads, results, (session, sink) -> {
+            inNewSession(statements, request, query, reads, results, (session, sink) -> {
                 engine.execute(session, statements, options, sink);
             });
         } catch (KeyReusedException e) {
@@ -148,7 +148,7 @@ final class SqlEndpoints {
     }
 
     /** Runs the statements of a request, if it has any. Cancels them if the client disconnects. */
-    private void run(
+    private void inNewSession(
             List<Statement> statements,
             HttpServletRequest request,
             QueryString query,
@@ -159,13 +159,13 @@ final class SqlEndpoints {
         if (statements.isEmpty()) {
             return;
         }
-        clients.checkRoom();
+        clients.checkCapacity();
         Session session = new Session();
-        User.lend(session, request);
+        User.applyTo(session, request);
         Runnable answered = clients.watch(request, session::cancel);
         try {
             ResultSink sink = query.has(QualifiedColumns.KEY)
-                    ? QualifiedColumns.before(results, engine, session, statements, options)
+                    ? QualifiedColumns.wrap(results, engine, session, statements, options)
                     : results;
             work.run(session, sink);
         } finally {

@@ -73,7 +73,7 @@ final class DotCommands {
     private final Session session;
     private final SessionLogin login;
     private final Supplier<ReplicaStatus> status;
-    private final SessionSettings settings;
+    private final ShellSettings settings;
     private final Failures failures;
     private final SchemaCommands schema;
     private final ParameterCommands parameters;
@@ -84,7 +84,7 @@ final class DotCommands {
             Session session,
             SessionLogin login,
             Supplier<ReplicaStatus> status,
-            SessionSettings settings,
+            ShellSettings settings,
             Failures failures,
             ParameterCommands parameters,
             Writer out) {
@@ -104,9 +104,9 @@ final class DotCommands {
         return READS_FILE.matcher(command).lookingAt();
     }
 
-    void run(String line, TableWriter table) throws IOException {
+    void dispatch(String line, TableWriter table) throws IOException {
         String[] words = withoutSemicolon(line).split("\\s+", 2);
-        String command = whole(words[0].toLowerCase(Locale.ROOT));
+        String command = expandAbbreviation(words[0].toLowerCase(Locale.ROOT));
         String argument = words.length > 1 ? words[1] : "";
         if (WITHOUT_ARGUMENT.contains(command) && !argument.isEmpty()) {
             table.error(command + " takes no argument, but got \"" + argument + "\". Usage: " + command);
@@ -153,7 +153,7 @@ final class DotCommands {
         }
     }
 
-    private static String whole(String command) {
+    private static String expandAbbreviation(String command) {
         List<String> meant =
                 ABBREVIATED.stream().filter(name -> name.startsWith(command)).toList();
         boolean known = meant.size() == 1 || !meant.isEmpty() && command.length() > 3;
@@ -239,7 +239,7 @@ final class DotCommands {
             table.error(".once runs a write of its own, but a transaction is open. COMMIT or ROLLBACK it first.");
             return;
         }
-        if (failures.holdWrites()) {
+        if (failures.holdsWrites()) {
             table.error("not run: it may rely on a write that is missing. Type .continue to let writes run again.");
             return;
         }

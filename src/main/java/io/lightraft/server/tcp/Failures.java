@@ -61,7 +61,7 @@ final class Failures {
     /** How many statements were not run for the current reason. */
     private int notRun;
 
-    private int uncounted;
+    private int skippedSinceReport;
     private Bail bail = Bail.AUTO;
     private boolean any;
 
@@ -75,7 +75,7 @@ final class Failures {
         any = false;
     }
 
-    boolean endSession() {
+    boolean endsSession() {
         return bail == Bail.ON && any;
     }
 
@@ -158,12 +158,12 @@ final class Failures {
         return transactionLost;
     }
 
-    boolean holdWrites() {
+    boolean holdsWrites() {
         return missingWrite != null || lineFailed;
     }
 
     /** Whether COMMIT has to roll back. */
-    boolean spoilTransaction() {
+    boolean mustRollBack() {
         return inTransaction != null && (bail != Bail.OFF || transactionLost || missingWrite != null);
     }
 
@@ -171,13 +171,13 @@ final class Failures {
     @Nullable
     String whyNotCommitted() {
         Failure failure = inTransaction;
-        return failure == null || !spoilTransaction()
+        return failure == null || !mustRollBack()
                 ? null
                 : "the transaction was rolled back, as line " + failure.line + " had failed: " + failure.message;
     }
 
     boolean mayRun(TypedStatement typed) {
-        return !transactionLost && (!holdWrites() || !isWrite(typed));
+        return !transactionLost && (!holdsWrites() || !isWrite(typed));
     }
 
     /** Counts a statement that may not run, and returns the message for it; null once there have been too many. */
@@ -190,7 +190,7 @@ final class Failures {
         any = true;
         lineFailed |= !typed.endsLine();
         notRun++;
-        uncounted++;
+        skippedSinceReport++;
         if (notRun > 1) {
             return notRun < MAX_REPORTED
                     ? "not run either"
@@ -209,7 +209,7 @@ final class Failures {
      * once; otherwise the result is empty. A BEGIN after a lost transaction needs no .continue.
      */
     String notice(boolean inTransaction) {
-        if (missingWrite == null || missingReported || inTransaction || transactionLost || endSession()) {
+        if (missingWrite == null || missingReported || inTransaction || transactionLost || endsSession()) {
             return "";
         }
         missingReported = true;
@@ -224,8 +224,8 @@ final class Failures {
 
     /** Returns a line that says how many statements were not run, empty if none, and resets the count. */
     String count() {
-        int count = uncounted;
-        uncounted = 0;
+        int count = skippedSinceReport;
+        skippedSinceReport = 0;
         notRun = 0;
         return count == 0 ? "" : count + (count == 1 ? " statement was" : " statements were") + " not run\n";
     }

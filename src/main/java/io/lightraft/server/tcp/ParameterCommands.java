@@ -29,12 +29,12 @@ final class ParameterCommands {
 
     private final SqlEngine engine;
     private final Session session;
-    private final SessionSettings settings;
+    private final ShellSettings settings;
     private final Writer out;
     private final Map<String, Value> values = new TreeMap<>();
     private boolean used;
 
-    ParameterCommands(SqlEngine engine, Session session, SessionSettings settings, Writer out) {
+    ParameterCommands(SqlEngine engine, Session session, ShellSettings settings, Writer out) {
         this.engine = engine;
         this.session = session;
         this.settings = settings;

@@ -34,7 +34,7 @@ final class Prompt {
     }
 
     /** Writes a prompt for each line that ended after this statement. */
-    void writeBehind(TypedStatement typed, boolean inTransaction) throws IOException {
+    void writeAfter(TypedStatement typed, boolean inTransaction) throws IOException {
         for (int i = 0; i < typed.lineEnds().length(); i++) {
             write(typed.lineEnds().charAt(i), inTransaction);
         }
@@ -44,6 +44,6 @@ final class Prompt {
         out.write(failures.notice(inTransaction));
         out.write("lightraft");
         out.write(lineEnd);
-        out.write(failures.spoilTransaction() ? "!# " : inTransaction ? "*# " : "# ");
+        out.write(failures.mustRollBack() ? "!# " : inTransaction ? "*# " : "# ");
     }
 }

@@ -39,7 +39,7 @@ public final class QueryListener {
      */
     private static final long MAX_PAUSE_MILLIS = 1_000;
     /** How long sessions get, when the listener stops, to tell their clients how the cancelled statements ended. */
-    private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
 
     private final String bindAddress;
     private final int bindPort;
@@ -221,7 +221,7 @@ public final class QueryListener {
             awaitAcceptorsEnd();
             awaitSessionsEnd(deadline);
             sessions.forEach(QuerySession::cancel);
-            awaitSessionsEnd(Deadline.in(LAST_WORDS));
+            awaitSessionsEnd(Deadline.in(SHUTDOWN_TIMEOUT));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

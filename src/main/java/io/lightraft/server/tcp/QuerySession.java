@@ -34,7 +34,7 @@ final class QuerySession implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(QuerySession.class);
 
     private static final int CHUNK_BYTES = 16 * 1024;
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long IDLE_BEFORE_PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     // A socket that is closed with unread input is reset, and the client may then lose our last output.
     private static final int LINGER_MILLIS = 1000;
@@ -43,7 +43,7 @@ final class QuerySession implements Runnable {
     // reads slowly would look like one that doesn't read.
     private static final int SEND_BUFFER_BYTES = 128 * 1024;
 
-    private static final int HANDSHAKE_MILLIS = 10_000;
+    private static final int HANDSHAKE_TIMEOUT_MILLIS = 10_000;
 
     private final Socket wire;
     private final Socket socket;
@@ -123,7 +123,7 @@ final class QuerySession implements Runnable {
         if (socket instanceof SSLSocket encrypted) {
             try {
                 // A stalled handshake would hold a session forever, as the watchdog only watches output.
-                wire.setSoTimeout(HANDSHAKE_MILLIS);
+                wire.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
                 encrypted.startHandshake();
                 wire.setSoTimeout(0);
             } catch (SSLException e) {
@@ -168,7 +168,7 @@ final class QuerySession implements Runnable {
     private void work(SessionThreads.Work work) throws IOException {
         working = true;
         try {
-            threads.run(work);
+            threads.runOnSessionThread(work);
         } finally {
             working = false;
         }
@@ -241,7 +241,7 @@ final class QuerySession implements Runnable {
                     socket.getRemoteSocketAddress(),
                     TimeUnit.NANOSECONDS.toMillis(writeTimeoutNanos));
             abort();
-        } else if (working && watchedOutput.isSilentFor(SILENCE_NANOS) && hasLostClient(connections)) {
+        } else if (working && watchedOutput.isSilentFor(IDLE_BEFORE_PROBE_NANOS) && hasLostClient(connections)) {
             LOG.debug("{} is gone, ending its statement", socket.getRemoteSocketAddress());
             stopping = true;
             session.cancel();

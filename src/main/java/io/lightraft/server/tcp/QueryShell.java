@@ -38,14 +38,14 @@ final class QueryShell implements StatementReader.Receiver {
     private static final int MAX_PENDING_CHARS = 1 << 20;
 
     private interface Request {
-        void run() throws IOException;
+        void send() throws IOException;
     }
 
     private final SqlEngine engine;
     private final Session session;
     private final SessionLogin login;
     private final Writer out;
-    private final SessionSettings settings;
+    private final ShellSettings settings;
     private final BooleanSupplier stopping;
     private final Failures failures = new Failures();
     private final Prompt prompt;
@@ -69,7 +69,7 @@ final class QueryShell implements StatementReader.Receiver {
         this.login = login;
         this.out = out;
         this.stopping = stopping;
-        this.settings = new SessionSettings(Duration.ofMillis(options.statementTimeoutMillis()));
+        this.settings = new ShellSettings(Duration.ofMillis(options.statementTimeoutMillis()));
         this.prompt = new Prompt(session, failures, out);
         this.parameters = new ParameterCommands(engine, session, settings, out);
         this.dotCommands = new DotCommands(engine, session, login, status, settings, failures, parameters, out);
@@ -109,7 +109,7 @@ final class QueryShell implements StatementReader.Receiver {
         int next = 0;
         while (next < pending.size() && !isOver()) {
             if (failures.mayRun(pending.get(next))) {
-                boolean alone = settings.timer || failures.holdWrites();
+                boolean alone = settings.timer || failures.holdsWrites();
                 next += runTogether(pending.subList(next, alone ? next + 1 : pending.size()));
             } else {
                 skip(pending.get(next++));
@@ -184,7 +184,7 @@ final class QueryShell implements StatementReader.Receiver {
     }
 
     private void answered(TypedStatement typed) throws IOException {
-        prompt.writeBehind(typed, session.isInTransaction());
+        prompt.writeAfter(typed, session.isInTransaction());
         if (typed.endsLine()) {
             failures.lineEnded();
         }
@@ -195,7 +195,7 @@ final class QueryShell implements StatementReader.Receiver {
         boolean timed = settings.timer;
         long startNanos = System.nanoTime();
         try {
-            request.run();
+            request.send();
         } catch (ReplicaException.OutcomeUnknown e) {
             sink.failed(SqlErrors.OUTCOME_UNKNOWN, String.valueOf(e.getMessage()));
         } catch (ReplicaException e) {
@@ -222,7 +222,7 @@ final class QueryShell implements StatementReader.Receiver {
             return;
         }
         TableWriter table = new TableWriter(out, line);
-        answer(() -> dotCommands.run(command, table), table);
+        answer(() -> dotCommands.dispatch(command, table), table);
         if (table.hasFailed()) {
             failures.failed(TypedStatement.of(Statement.of(command), line), table.code(), "", false);
         }
@@ -258,7 +258,7 @@ final class QueryShell implements StatementReader.Receiver {
 
     @Override
     public boolean isOver() {
-        return settings.quit || failures.endSession() || stopping.getAsBoolean();
+        return settings.quit || failures.endsSession() || stopping.getAsBoolean();
     }
 
     /** Runs the pending statements, and writes the session's closing messages. */
@@ -268,7 +268,7 @@ final class QueryShell implements StatementReader.Receiver {
             out.write("the transaction is rolled back, as the session ends without its COMMIT\n");
         }
         out.write(failures.count());
-        if (failures.endSession()) {
+        if (failures.endsSession()) {
             out.write(Ansi.error("the session ends at its first error, as .bail is on."));
         }
     }
@@ -294,7 +294,7 @@ final class QueryShell implements StatementReader.Receiver {
             TableWriter table = open;
             if (table == null) {
                 if (count > 0) {
-                    prompt.writeBehind(typed.get(count - 1), inTransaction);
+                    prompt.writeAfter(typed.get(count - 1), inTransaction);
                 }
                 table = new TableWriter(out, typed.get(count).line());
                 open = table;

@@ -32,10 +32,10 @@ final class SchemaCommands {
 
     private final SqlEngine engine;
     private final Session session;
-    private final SessionSettings settings;
+    private final ShellSettings settings;
     private final Writer out;
 
-    SchemaCommands(SqlEngine engine, Session session, SessionSettings settings, Writer out) {
+    SchemaCommands(SqlEngine engine, Session session, ShellSettings settings, Writer out) {
         this.engine = engine;
         this.session = session;
         this.settings = settings;

@@ -1,9 +1,9 @@
 package io.lightraft.server.tcp;
 
 import io.lightraft.server.access.Login;
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.TooManyLoginsException;
 import io.lightraft.server.access.User;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.server.access.UsersUnknownException;
 import io.lightraft.server.tcp.table.TableWriter;
 import io.lightraft.sql.Session;
@@ -22,7 +22,7 @@ final class SessionLogin {
     private final Session session;
     private final String address;
     /** The login in the form of an {@code Authorization} header. */
-    private String shown = "";
+    private String credentials = "";
 
     private @Nullable User user;
 
@@ -36,7 +36,7 @@ final class SessionLogin {
     /** Whether the client has to log in before anything runs. Also true if its earlier login is no longer valid. */
     boolean isMissing() {
         try {
-            return login.isNeeded() && (user == null || !user.equals(login.byHeader(shown, address)));
+            return login.isNeeded() && (user == null || !user.equals(login.byHeader(credentials, address)));
         } catch (TooManyLoginsException | UsersUnknownException e) {
             return true;
         }
@@ -54,12 +54,12 @@ final class SessionLogin {
         }
         if (found == null) {
             table.error("wrong name, password or token");
-        } else if (!found.role().includes(Role.READ)) {
+        } else if (!found.role().includes(UserRole.READ)) {
             table.error(found.name() + " has the role " + found.role() + ", which runs no SQL");
         } else if (session.isInTransaction()) {
             table.error("a transaction is open. COMMIT or ROLLBACK it first.");
         } else {
-            shown = header;
+            credentials = header;
             user = found;
             session.forbidWrites(!found.mayWrite());
             session.limitTo(found.limits());

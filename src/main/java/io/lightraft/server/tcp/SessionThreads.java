@@ -18,7 +18,7 @@ final class SessionThreads {
     private static final boolean VIRTUAL = Runtime.version().feature() >= 21;
 
     interface Work {
-        void run() throws IOException;
+        void serve() throws IOException;
     }
 
     private final SimpleAsyncTaskExecutor waiting;
@@ -49,14 +49,14 @@ final class SessionThreads {
     }
 
     /** Runs work for the calling session on a platform thread, and waits for it. */
-    void run(Work work) throws IOException {
+    void runOnSessionThread(Work work) throws IOException {
         if (!VIRTUAL) {
-            work.run();
+            work.serve();
             return;
         }
         try {
             working.submit(() -> {
-                        work.run();
+                        work.serve();
                         return null;
                     })
                     .get();

@@ -55,7 +55,7 @@ final class StatementReader implements AutoCloseable {
      * A statement that is still being read claims memory only beyond this size. Claiming earlier would get sessions
      * refused: those that hold some memory and wait for more could deadlock.
      */
-    private static final int UNCLAIMED_BYTES = 6 << 20;
+    private static final int MAX_UNCLAIMED_BYTES = 6 << 20;
 
     private static final int FIRST_WORDS_BYTES = 60;
     private static final Pattern ONCE_WITH_KEY = Pattern.compile("(?i)\\.once\\s+\\S*[^\\s;]");
@@ -158,7 +158,7 @@ final class StatementReader implements AutoCloseable {
                         + " bytes. Nothing of it was run; for longer ones, raise lineBytes in the [limits] of"
                         + " lightraft.toml.");
             }
-            if (length > UNCLAIMED_BYTES) {
+            if (length > MAX_UNCLAIMED_BYTES) {
                 claimMemory();
             }
             text = Arrays.copyOf(text, (int) Math.min(maxBytes, 2L * length));

@@ -39,8 +39,8 @@ final class TcpConnections {
             connections = list();
             known = connections;
         }
-        String local = place(socket.getLocalAddress(), socket.getLocalPort());
-        String remote = place(socket.getInetAddress(), socket.getPort());
+        String local = procAddress(socket.getLocalAddress(), socket.getLocalPort());
+        String remote = procAddress(socket.getInetAddress(), socket.getPort());
         for (String[] connection : connections) {
             if (connection[LOCAL].endsWith(local) && connection[REMOTE].endsWith(remote)) {
                 return connection[STATE].equals(CLOSE_WAIT) ? State.INPUT_ENDED : State.OPEN;
@@ -65,7 +65,7 @@ final class TcpConnections {
     }
 
     /** Formats an address and a port as the lists do: in hex, as 32-bit words in the processor's byte order. */
-    private static String place(InetAddress address, int port) {
+    private static String procAddress(InetAddress address, int port) {
         StringBuilder place = new StringBuilder();
         ByteBuffer words = ByteBuffer.wrap(address.getAddress()).order(ByteOrder.nativeOrder());
         while (words.hasRemaining()) {

@@ -29,7 +29,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
     private static final byte[] FIRST_BYTES = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
     private static final List<String> JOURNALS = List.of("-wal", "-journal");
     private static final int WHOLE_FILE = -1;
-    private static final int TRIES = 3;
+    private static final int MAX_TRIES = 3;
 
     /** How long to wait for another program to release its write lock. */
     static final int TIMEOUT_MILLIS = 60_000;
@@ -124,7 +124,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
      * lock out other programs.
      */
     private void copyFiles(Path file) throws IOException {
-        for (int i = 0; i < TRIES; i++) {
+        for (int i = 0; i < MAX_TRIES; i++) {
             List<String> before = states(file);
             copy(file, copy);
             for (String suffix : JOURNALS) {

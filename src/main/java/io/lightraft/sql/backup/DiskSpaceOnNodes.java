@@ -27,12 +27,12 @@ public final class DiskSpaceOnNodes {
     public record Disk(int nodeId, boolean voter, @Nullable Long freeBytes) {
 
         boolean lacks(long bytes) {
-            return freeBytes != null && freeBytes - SPARE_BYTES < bytes;
+            return freeBytes != null && freeBytes - MIN_FREE_DISK_BYTES < bytes;
         }
     }
 
     /** Space to leave free for the log and the database, which keep growing. */
-    private static final long SPARE_BYTES = 16 << 20;
+    private static final long MIN_FREE_DISK_BYTES = 16 << 20;
 
     private static final Logger log = LoggerFactory.getLogger(DiskSpaceOnNodes.class);
 
@@ -59,7 +59,7 @@ public final class DiskSpaceOnNodes {
         Path directory = Directories.of(file);
         List<Disk> disks = members.get();
         long bytes = Files.size(file);
-        long room = Files.getFileStore(directory).getUsableSpace() - SPARE_BYTES;
+        long room = Files.getFileStore(directory).getUsableSpace() - MIN_FREE_DISK_BYTES;
         if (room > 2 * bytes && disks.stream().noneMatch(disk -> disk.lacks(3 * bytes))) {
             return List.of(); // fits even if it doesn't compress at all
         }

@@ -8,7 +8,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.file.ClusterLimits;
 import io.lightraft.sql.file.NodeFault;
 import io.lightraft.sql.file.SqliteConnections;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.LongTextFunctions;
 import io.lightraft.sql.function.NodeFunctions;
@@ -83,7 +83,7 @@ final class ForeignDatabase {
             throw new ReplicaException.Rejected("the " + (madeHere ? "database that the text makes" : "SQLite file")
                     + " can't be loaded: " + NodeFault.reason(e) + ". Nothing was changed.");
         } finally {
-            session.runs(null);
+            session.setCanceller(null);
             closeFunctions();
         }
     }
@@ -135,14 +135,14 @@ final class ForeignDatabase {
         DeterministicFunctions ofNodes = new DeterministicFunctions(connection, limits.maxValueBytes(), rules);
         functions.add(ofNodes);
         ofNodes.use(System.currentTimeMillis(), 0, 0);
-        session.runs(() -> ScriptedDatabase.interrupt(connection));
+        session.setCanceller(() -> ScriptedDatabase.interrupt(connection));
     }
 
     /**
      * Opens the file with a node's settings. A file that SQLite can't open that way would keep all nodes from starting.
      */
     private void openAsNodesDo() throws SQLException, IOException {
-        try (Writer writer = new Writer(file, limits)) {
+        try (WriteConnection writer = new WriteConnection(file, limits)) {
             addFunctions(writer.connection());
             new NodeFunctions(writer.connection());
             writer.settings().use(Settings.NONE);
@@ -161,7 +161,7 @@ final class ForeignDatabase {
         }
     }
 
-    private static void readSchema(Writer writer) throws SQLException {
+    private static void readSchema(WriteConnection writer) throws SQLException {
         writer.execute("PRAGMA writable_schema = RESET");
         writer.number("SELECT count(*) FROM sqlite_schema");
     }

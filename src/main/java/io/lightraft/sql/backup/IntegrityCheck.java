@@ -96,7 +96,7 @@ final class IntegrityCheck {
                     Matcher unknown = UNKNOWN.matcher(SqlErrors.message(e));
                     if (unknown.matches() && defined.add(unknown.group())) {
                         standIn(connection, unknown.group("what"), unknown.group("name"));
-                    } else if (!oneByOne && SqlErrors.isResult(e)) {
+                    } else if (!oneByOne && SqlErrors.isDeterministic(e)) {
                         oneByOne = true; // a virtual table can't be opened, e.g. its tokenizer is missing
                     } else {
                         throw e;

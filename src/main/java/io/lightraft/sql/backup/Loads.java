@@ -41,18 +41,18 @@ public final class Loads {
     private final Database database;
     private final SqliteStateMachine machine;
     private final Path directory;
-    private final DiskSpaceOnNodes room;
+    private final DiskSpaceOnNodes diskSpace;
 
     /**
      * Creates the load service of a node.
      *
      * @param directory where files are kept while they are loaded; emptied when the node starts
      */
-    public Loads(Database database, SqliteStateMachine machine, Path directory, DiskSpaceOnNodes room) {
+    public Loads(Database database, SqliteStateMachine machine, Path directory, DiskSpaceOnNodes diskSpace) {
         this.database = database;
         this.machine = machine;
         this.directory = directory;
-        this.room = room;
+        this.diskSpace = diskSpace;
     }
 
     /**
@@ -91,12 +91,12 @@ public final class Loads {
     public final class ReceivedDatabase implements AutoCloseable {
 
         private final Path file;
-        private final Path made;
+        private final Path builtDatabase;
         private final List<String> notes = new ArrayList<>();
 
         private ReceivedDatabase(Path file) {
             this.file = file;
-            made = Path.of(file + "-made");
+            builtDatabase = Path.of(file + "-made");
         }
 
         /**
@@ -128,8 +128,8 @@ public final class Loads {
             StatementResult.Changed last = run(session, adds, options);
             if (!adds) {
                 DatabaseCopies.delete(file); // its disk space is needed
-                prepare(made, session, true);
-                replicate(made, session, replace, options.timeout());
+                prepare(builtDatabase, session, true);
+                replicate(builtDatabase, session, replace, options.timeout());
             }
             return last;
         }
@@ -146,7 +146,7 @@ public final class Loads {
                 Script script = new Script(content, machine.limits().maxStatementBytes());
                 StatementResult.Changed last = adds
                         ? new ScriptTransaction(database, session, options).run(script)
-                        : ScriptedDatabase.make(made, script, session, machine.limits());
+                        : ScriptedDatabase.make(builtDatabase, script, session, machine.limits());
                 notes.addAll(script.notes());
                 return last;
             }
@@ -155,7 +155,7 @@ public final class Loads {
         private void prepare(Path database, Session session, boolean madeHere) throws IOException {
             Rules rules = new Rules(machine.rules().inForce().getAsInt());
             notes.addAll(new ForeignDatabase(database, session, machine.limits(), rules).prepare(madeHere));
-            notes.addAll(room.check(database));
+            notes.addAll(diskSpace.check(database));
         }
 
         /** Returns notes for the user, after the load, on what was repaired in the database and what can't be used. */
@@ -166,7 +166,7 @@ public final class Loads {
         @Override
         public void close() throws IOException {
             DatabaseCopies.delete(file);
-            DatabaseCopies.delete(made);
+            DatabaseCopies.delete(builtDatabase);
         }
     }
 
@@ -185,7 +185,7 @@ public final class Loads {
                 throw new ReplicaException.Rejected(failure.message());
             }
         } finally {
-            session.runs(null);
+            session.setCanceller(null);
         }
     }
 }

@@ -35,7 +35,7 @@ final class OutgoingDatabase extends InputStream {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        session.runs(() -> cancelled = true);
+        session.setCanceller(() -> cancelled = true);
     }
 
     static Command.Load command(Path file, boolean replace, Session session) throws IOException {

@@ -131,7 +131,7 @@ final class SchemaRepair {
         if (verdict == null && damage == null) {
             return;
         }
-        if (isRebuilt(table) && complaint(name) == null && damage(writes) == null) {
+        if (tryRebuild(table) && complaint(name) == null && damage(writes) == null) {
             notes.add("the index of the full-text table " + table + " didn't fit its rows, and was made anew");
         } else if (damage != null) {
             throw new IOException("its virtual table " + table + " is damaged (" + (verdict == null ? damage : verdict)
@@ -152,7 +152,7 @@ final class SchemaRepair {
         }
     }
 
-    private boolean isRebuilt(String table) throws SQLException {
+    private boolean tryRebuild(String table) throws SQLException {
         return attempt("INSERT INTO " + table + "(" + table + ") VALUES('rebuild')");
     }
 
@@ -164,8 +164,7 @@ final class SchemaRepair {
             try {
                 SqliteConnections.execute(connection, write);
                 done = true;
-                SqliteConnections.execute(
-                        connection, "SAVEPOINT written"); // makes full-text tables flush to the file
+                SqliteConnections.execute(connection, "SAVEPOINT written"); // makes full-text tables flush to the file
             } catch (SQLException e) {
                 if (done || SqlErrors.isDamagedFile(e)) {
                     return SqlErrors.message(e);

@@ -39,7 +39,7 @@ final class Script {
     private int line = 1;
     private boolean isEmpty = true;
     /** The line of the first statement that is not valid UTF-8; 0 if there is none. */
-    private int lineOfOldText;
+    private int firstNonUtf8Line;
 
     /**
      * Opens a script.
@@ -147,12 +147,12 @@ final class Script {
             return;
         }
         switch (ShellCommand.of(name)) {
-            case PASSED_OVER -> {}
+            case IGNORED -> {}
             case ENDS -> {
                 text.end();
                 chunk = new byte[0];
             }
-            case DOES_SOMETHING ->
+            case REFUSED ->
                 throw failure(
                         SqlErrors.REFUSED,
                         name + " is for sqlite3 itself, and what follows may rely on it. Let sqlite3 make a database of"
@@ -179,18 +179,19 @@ final class Script {
         for (int i = 0; i < start; i++) {
             line += all.charAt(i) == '\n' ? 1 : 0;
         }
-        if (isOld && lineOfOldText == 0) {
-            lineOfOldText = line;
+        if (isOld && firstNonUtf8Line == 0) {
+            firstNonUtf8Line = line;
         }
         return all.substring(start);
     }
 
     /** Returns notes about the script, to show to the user after the load. */
     List<String> notes() {
-        return lineOfOldText == 0
+        return firstNonUtf8Line == 0
                 ? List.of()
                 : List.of(
-                        "some text is not in UTF-8, first in line " + lineOfOldText + ", and was kept byte by byte, as"
+                        "some text is not in UTF-8, first in line " + firstNonUtf8Line
+                                + ", and was kept byte by byte, as"
                                 + " sqlite3 does. If all of it is in another encoding, convert it with iconv, and load it again");
     }
 

@@ -65,12 +65,12 @@ final class ScriptedDatabase {
                         new DeterministicFunctions(connection, limits.maxValueBytes(), Rules.NEWEST)) {
             functions.use(
                     System.currentTimeMillis(), ThreadLocalRandom.current().nextLong(), 0);
-            session.runs(() -> interrupt(connection));
+            session.setCanceller(() -> interrupt(connection));
             return new ScriptedDatabase(connection).run(script);
         } catch (SQLException e) {
             throw new IOException("can't make a database of the text: " + SqlErrors.message(e), e);
         } finally {
-            session.runs(null);
+            session.setCanceller(null);
         }
     }
 
@@ -88,7 +88,7 @@ final class ScriptedDatabase {
                 insertLater(sql, script.line());
                 continue;
             }
-            insert();
+            flushInserts();
             SqlText text = script.parse(sql);
             if (text.kind() != Kind.NOTHING) {
                 checkSize(text, script.line());
@@ -100,7 +100,7 @@ final class ScriptedDatabase {
                 }
             }
         }
-        insert();
+        flushInserts();
         try {
             SqliteConnections.execute(connection, "BEGIN");
             SqliteConnections.execute(connection, "COMMIT");
@@ -138,8 +138,9 @@ final class ScriptedDatabase {
         String table = text.head().table();
         boolean isView = text.sql().regionMatches(true, 0, "CREATE", 0, 6)
                 && CREATES_VIEW.matcher(text.sql()).lookingAt();
-        boolean isSmall = sizes.largest() < QuerySize.SMALL && QuerySize.atMost(text.sql()) < QuerySize.MAX;
-        if (!isView && !isSmall && QuerySize.of(text.sql(), sizes) >= QuerySize.MAX) {
+        boolean isSmall =
+                sizes.largest() < QuerySize.MAX_SMALL_SIZE && QuerySize.atMost(text.sql()) < QuerySize.MAX_SIZE;
+        if (!isView && !isSmall && QuerySize.of(text.sql(), sizes) >= QuerySize.MAX_SIZE) {
             throw Script.failure(SqlErrors.REFUSED, QuerySize.TOO_LARGE, line);
         }
         if (table != null && text.head().verb().equals("CREATE")) {
@@ -173,11 +174,11 @@ final class ScriptedDatabase {
         lines.add(line);
         characters += sql.length();
         if (characters > MAX_CHARS_TOGETHER) {
-            insert();
+            flushInserts();
         }
     }
 
-    private void insert() throws SQLException {
+    private void flushInserts() throws SQLException {
         SqliteConnections.execute(connection, "SAVEPOINT inserts");
         boolean done = true;
         try {

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 enum ShellCommand {
 
     /** The command is ignored: it only changes how sqlite3 prints, or writes somewhere else. */
-    PASSED_OVER(".auth .backup .bail .binary .cd .changes .check .connection .crlf .crnl .databases .dbconfig .dbinfo"
+    IGNORED(".auth .backup .bail .binary .cd .changes .check .connection .crlf .crnl .databases .dbconfig .dbinfo"
             + " .dbtotxt .dump .echo .eqp .excel .expert .explain .filectrl .fullschema .header .headers .help .indexes"
             + " .indices .intck .limit .lint .log .mode .nonce .nullvalue .once .output .print .progress .prompt .recover"
             + " .save .scanstats .schema .selftest .separator .sha3sum .show .stats .tables .testcase .testctrl .timeout"
@@ -19,7 +19,7 @@ enum ShellCommand {
     ENDS(".exit .quit"),
 
     /** The command is refused, because later statements may rely on its effect. */
-    DOES_SOMETHING(".archive .clone .import .imposter .load .open .parameter .read .restore .session .shell .system"
+    REFUSED(".archive .clone .import .imposter .load .open .parameter .read .restore .session .shell .system"
             + " .unmodule");
 
     private final Set<String> names;
@@ -45,6 +45,6 @@ enum ShellCommand {
                 return meaning;
             }
         }
-        return DOES_SOMETHING; // unknown, so assume the worst
+        return REFUSED; // unknown, so assume the worst
     }
 }

@@ -109,7 +109,7 @@ public final class SqlErrors {
     }
 
     /** Whether every node gets this error from the same statement on the same data. */
-    public static boolean isResult(SQLException e) {
+    public static boolean isDeterministic(SQLException e) {
         int code = code(e);
         return EXACT_RESULTS.contains(code)
                 || code >= 0 && RESULTS.contains(code & 0xFF) && !NEVER_RESULTS.contains(code);

@@ -22,8 +22,8 @@ public final class ConnectionSettings {
     private final Connection connection;
     private @Nullable Settings known;
     private boolean sensitive;
-    private boolean worn;
-    private boolean takesSchema;
+    private boolean needsReopen;
+    private boolean writableSchema;
     private @Nullable String refusal;
 
     public ConnectionSettings(Connection connection) {
@@ -40,9 +40,9 @@ public final class ConnectionSettings {
             // With query_only on its writer, a node could no longer apply entries.
             boolean fits = setting != Setting.QUERY_ONLY || connection.isReadOnly();
             if (setting == Setting.CASE_SENSITIVE_LIKE) {
-                compareLetters(wanted.has(setting));
+                setCaseSensitiveLike(wanted.has(setting));
             } else if (setting == Setting.WRITABLE_SCHEMA) {
-                takesSchema = wanted.has(setting);
+                writableSchema = wanted.has(setting);
             } else if (fits && (before == null || before.has(setting) != wanted.has(setting))) {
                 set(setting, wanted.has(setting));
             }
@@ -54,7 +54,7 @@ public final class ConnectionSettings {
     /**
      * @param exactly whether LIKE is case-sensitive
      */
-    private void compareLetters(boolean exactly) throws SQLException {
+    private void setCaseSensitiveLike(boolean exactly) throws SQLException {
         refusal = null;
         if (exactly == sensitive) {
             return;
@@ -69,7 +69,7 @@ public final class ConnectionSettings {
         }
         set(Setting.CASE_SENSITIVE_LIKE, exactly);
         sensitive = exactly;
-        worn = true;
+        needsReopen = true;
     }
 
     private void set(Setting setting, boolean on) throws SQLException {
@@ -100,12 +100,12 @@ public final class ConnectionSettings {
         boolean on = text.endsWith("= 1");
         boolean sets = on || text.endsWith("= 0");
         if (sets && text.contains(Setting.CASE_SENSITIVE_LIKE.pragma())) {
-            compareLetters(on);
+            setCaseSensitiveLike(on);
             return WITHOUT_EFFECT;
         }
         if (text.contains(Setting.WRITABLE_SCHEMA.pragma())) {
-            takesSchema = sets ? on : takesSchema;
-            return sets ? WITHOUT_EFFECT : "SELECT " + (takesSchema ? 1 : 0) + " AS writable_schema";
+            writableSchema = sets ? on : writableSchema;
+            return sets ? WITHOUT_EFFECT : "SELECT " + (writableSchema ? 1 : 0) + " AS writable_schema";
         }
         return pragma;
     }
@@ -114,12 +114,12 @@ public final class ConnectionSettings {
      * Whether the session has turned {@code writable_schema} on. SQLite itself has it on only for the one statement of
      * a dump that needs it: with it on, DROP COLUMN can leave a file that can't be opened.
      */
-    public boolean takesSchema() {
-        return takesSchema;
+    public boolean isWritableSchema() {
+        return writableSchema;
     }
 
     /** Whether case_sensitive_like has replaced the connection's LIKE, so that it must not serve another session. */
-    public boolean isWorn() {
-        return worn;
+    public boolean needsReopen() {
+        return needsReopen;
     }
 }

@@ -69,7 +69,7 @@ public final class LongTexts {
     private boolean replaced;
     private boolean takesPatterns;
     private int usual;
-    /** The result of {@link #shortest} for each view, trigger and table with such calls, by the name that uses it. */
+    /** The result of {@link #callLimit} for each view, trigger and table with such calls, by the name that uses it. */
     private Map<String, Integer> definitions = Map.of();
 
     private long schemaVersion = -1;
@@ -116,39 +116,39 @@ public final class LongTexts {
      * @return whether the limit was lowered; it stays so until {@link #unlimit}
      */
     public boolean limit(String sql) throws SQLException {
-        int shortest = replaced ? 0 : longestGood(sql);
-        if (shortest == 0) {
+        int callLimit = replaced ? 0 : statementLimit(sql);
+        if (callLimit == 0) {
             return false;
         }
-        usual = connection.getDatabase().limit(SQLiteLimits.SQLITE_LIMIT_LENGTH.getId(), shortest);
+        usual = connection.getDatabase().limit(SQLiteLimits.SQLITE_LIMIT_LENGTH.getId(), callLimit);
         return true;
     }
 
     /** Whether the statement, or a definition that it uses, has calls that are slow on long texts. */
-    public boolean concern(String sql) throws SQLException {
-        return longestGood(sql) > 0;
+    public boolean hasSlowCalls(String sql) throws SQLException {
+        return statementLimit(sql) > 0;
     }
 
     /** Returns the longest text that is safe for the statement, or 0 if it needs no limit. */
-    private int longestGood(String sql) throws SQLException {
+    private int statementLimit(String sql) throws SQLException {
         checkSchema();
-        int shortest = shortest(sql);
+        int callLimit = callLimit(sql);
         if (!definitions.isEmpty()) {
-            shortest = shorter(shortest, ofDefinitions(sql, definitions));
+            callLimit = shorter(callLimit, ofDefinitions(sql, definitions));
         }
-        return shortest < maxValueBytes ? shortest : 0;
+        return callLimit < maxValueBytes ? callLimit : 0;
     }
 
     private static int ofDefinitions(String sql, Map<String, Integer> known) {
-        int shortest = 0;
+        int callLimit = 0;
         String text = sql.toLowerCase(Locale.ROOT);
         boolean all = CHECKS_ALL.stream().anyMatch(text::contains);
         for (Map.Entry<String, Integer> definition : known.entrySet()) {
             if (all || text.contains(definition.getKey())) {
-                shortest = shorter(shortest, definition.getValue());
+                callLimit = shorter(callLimit, definition.getValue());
             }
         }
-        return shortest;
+        return callLimit;
     }
 
     /** Restores the length limit, if {@link #limit} lowered it. */
@@ -178,9 +178,9 @@ public final class LongTexts {
         for (int before = 0; before < found.size(); ) {
             before = found.size();
             others.forEach((name, definition) -> {
-                int shortest = ofDefinitions(definition, found);
-                if (shortest > 0) {
-                    found.put(name, shortest);
+                int callLimit = ofDefinitions(definition, found);
+                if (callLimit > 0) {
+                    found.put(name, callLimit);
                 }
             });
             others.keySet().removeAll(found.keySet());
@@ -211,9 +211,9 @@ public final class LongTexts {
                 String name = FROM_A_QUOTE_ON
                         .matcher(row.getString(1).toLowerCase(Locale.ROOT))
                         .replaceFirst("");
-                int shortest = shortest(row.getString(2));
-                if (shortest > 0) {
-                    found.merge(name, shortest, Math::min);
+                int callLimit = callLimit(row.getString(2));
+                if (callLimit > 0) {
+                    found.merge(name, callLimit, Math::min);
                 } else {
                     others.merge(name, row.getString(2), String::concat);
                 }
@@ -226,9 +226,9 @@ public final class LongTexts {
     }
 
     /** Returns the lowest length limit of the calls in a statement, or 0 if it has no slow call. */
-    static int shortest(String text) {
+    static int callLimit(String text) {
         String sql = withoutComments(text);
-        int shortest = 0;
+        int callLimit = 0;
         for (int open = sql.indexOf('('); open >= 0; open = sql.indexOf('(', open + 1)) {
             int end = open;
             while (end > 0 && (sql.charAt(end - 1) <= ' ' || "\"`]".indexOf(sql.charAt(end - 1)) >= 0)) {
@@ -243,10 +243,10 @@ public final class LongTexts {
             }
             Integer known = SHORT.get(sql.substring(start, end).toLowerCase(Locale.ROOT));
             if (known != null && hasSeveralArguments(sql, open + 1)) {
-                shortest = shorter(shortest, known);
+                callLimit = shorter(callLimit, known);
             }
         }
-        return shortest;
+        return callLimit;
     }
 
     private static String withoutComments(String sql) {

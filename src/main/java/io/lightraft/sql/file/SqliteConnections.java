@@ -42,7 +42,7 @@ public final class SqliteConnections {
     /** The row size that Lightraft's own tables need, to hold one part of a long command. */
     private static final int MAX_INTERNAL_BYTES = Command.PART_BYTES + 1_000;
 
-    private static final String LONGEST_DEFINITION = "SELECT coalesce(max(octet_length(sql) + 2 * octet_length(name)"
+    private static final String MAX_DEFINITION_BYTES = "SELECT coalesce(max(octet_length(sql) + 2 * octet_length(name)"
             + " + octet_length(tbl_name)), 0) + 100 FROM sqlite_schema";
 
     private SqliteConnections() {}
@@ -185,7 +185,7 @@ public final class SqliteConnections {
     /** Returns the size of the longest row in the schema table: a definition and its names. */
     private static int longestDefinition(SQLiteConnection connection) throws SQLException {
         connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, Integer.MAX_VALUE);
-        try (PreparedStatement select = ((Connection) connection).prepareStatement(LONGEST_DEFINITION);
+        try (PreparedStatement select = ((Connection) connection).prepareStatement(MAX_DEFINITION_BYTES);
                 ResultSet row = select.executeQuery()) {
             return row.next() ? row.getInt(1) : 0;
         }

@@ -14,7 +14,7 @@ public final class WriteAheadLog {
 
     public static final long LONG_BYTES = 32L << 20;
 
-    private static final int BATCHES_PER_LOOK = 32;
+    private static final int BATCHES_PER_CHECK = 32;
     private static final int TIMEOUT_MILLIS = 50;
 
     private final File log;
@@ -31,7 +31,7 @@ public final class WriteAheadLog {
      * @return false if a reader prevented that. The "busy" column alone doesn't show it: it is 0 with a reader of an
      *     old snapshot
      */
-    public static boolean checkpoint(Writer writer) {
+    public static boolean checkpoint(WriteConnection writer) {
         return Boolean.TRUE.equals(writer.jdbc()
                 .queryForObject(
                         "PRAGMA wal_checkpoint(PASSIVE)",
@@ -42,7 +42,7 @@ public final class WriteAheadLog {
      * Checkpoints the log and truncates it. That needs some disk space first. A full disk is ignored, since this only
      * saves space and the commits stay in the log.
      */
-    public static void truncate(Writer writer) throws SQLException {
+    public static void truncate(WriteConnection writer) throws SQLException {
         try {
             writer.number("PRAGMA wal_checkpoint(TRUNCATE)");
         } catch (SQLException e) {
@@ -53,8 +53,8 @@ public final class WriteAheadLog {
     }
 
     /** Called after each batch, outside of transactions. */
-    public void afterBatch(Writer writer) throws SQLException {
-        if (++batches % BATCHES_PER_LOOK != 0 || log.length() < nextBytes) {
+    public void afterBatch(WriteConnection writer) throws SQLException {
+        if (++batches % BATCHES_PER_CHECK != 0 || log.length() < nextBytes) {
             return;
         }
         writer.connection().setBusyTimeout(TIMEOUT_MILLIS);

@@ -62,7 +62,7 @@ final class DateFunction extends OverridingFunction {
     }
 
     @Override
-    boolean answered() throws SQLException {
+    boolean tryFastPath() throws SQLException {
         int modifiers = args() - timeAt - 1;
         if (modifiers == -1) {
             return answer(now.getAsLong());

@@ -36,8 +36,8 @@ final class JsonPatch {
         }
     }
 
-    private static final class NotSimple extends Exception {
-        NotSimple() {
+    private static final class UnsupportedPatchException extends Exception {
+        UnsupportedPatchException() {
             super(null, null, false, false);
         }
     }
@@ -59,7 +59,7 @@ final class JsonPatch {
             StringBuilder result = new StringBuilder(target.length() + patch.length());
             write(merged, result);
             return result.toString();
-        } catch (NotSimple e) {
+        } catch (UnsupportedPatchException e) {
             return null;
         }
     }
@@ -105,20 +105,20 @@ final class JsonPatch {
         to.append('}');
     }
 
-    private static Object parse(String text) throws NotSimple {
+    private static Object parse(String text) throws UnsupportedPatchException {
         JsonPatch parser = new JsonPatch(text);
         Object value = parser.value(0);
         parser.skipSpace();
         if (parser.at < text.length()) {
-            throw new NotSimple();
+            throw new UnsupportedPatchException();
         }
         return value;
     }
 
-    private Object value(int depth) throws NotSimple {
+    private Object value(int depth) throws UnsupportedPatchException {
         skipSpace();
         if (depth > MAX_DEPTH) {
-            throw new NotSimple();
+            throw new UnsupportedPatchException();
         }
         return switch (peek()) {
             case '{' -> members(depth);
@@ -128,7 +128,7 @@ final class JsonPatch {
         };
     }
 
-    private Members members(int depth) throws NotSimple {
+    private Members members(int depth) throws UnsupportedPatchException {
         Members members = new Members();
         at++;
         skipSpace();
@@ -143,7 +143,7 @@ final class JsonPatch {
                 take(',');
                 skipSpace();
                 if (peek() == '}') {
-                    throw new NotSimple();
+                    throw new UnsupportedPatchException();
                 }
             }
         }
@@ -151,7 +151,7 @@ final class JsonPatch {
         return members;
     }
 
-    private String array(int depth) throws NotSimple {
+    private String array(int depth) throws UnsupportedPatchException {
         StringBuilder array = new StringBuilder("[");
         at++;
         skipSpace();
@@ -163,7 +163,7 @@ final class JsonPatch {
                 array.append(',');
                 skipSpace();
                 if (peek() == ']') {
-                    throw new NotSimple();
+                    throw new UnsupportedPatchException();
                 }
             }
         }
@@ -171,18 +171,18 @@ final class JsonPatch {
         return array.append(']').toString();
     }
 
-    private String string() throws NotSimple {
+    private String string() throws UnsupportedPatchException {
         int start = at;
         take('"');
         while (peek() != '"') {
             if (peek() < ' ') {
-                throw new NotSimple();
+                throw new UnsupportedPatchException();
             }
             if (peek() == '\\') {
                 at++;
                 int digits = peek() == 'u' ? 4 : 0;
                 if ("\"\\/bfnrtu".indexOf(peek()) < 0 || !areHex(digits)) {
-                    throw new NotSimple();
+                    throw new UnsupportedPatchException();
                 }
                 at += digits;
             }
@@ -202,28 +202,28 @@ final class JsonPatch {
     }
 
     /** Parses a number, {@code true}, {@code false} or {@code null}. */
-    private String word() throws NotSimple {
+    private String word() throws UnsupportedPatchException {
         int start = at;
         while (at < text.length() && "-+.eE0123456789truefalsn".indexOf(text.charAt(at)) >= 0) {
             at++;
         }
         String word = text.substring(start, at);
         if (!word.matches("true|false|null|-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?")) {
-            throw new NotSimple();
+            throw new UnsupportedPatchException();
         }
         return word;
     }
 
-    private void take(char wanted) throws NotSimple {
+    private void take(char wanted) throws UnsupportedPatchException {
         if (peek() != wanted) {
-            throw new NotSimple();
+            throw new UnsupportedPatchException();
         }
         at++;
     }
 
-    private char peek() throws NotSimple {
+    private char peek() throws UnsupportedPatchException {
         if (at >= text.length()) {
-            throw new NotSimple();
+            throw new UnsupportedPatchException();
         }
         return text.charAt(at);
     }

@@ -150,7 +150,7 @@ public final class LongTextFunctions extends Function {
         int found = new TextSearch(needle, false).find(text, 0, text.length);
         int place = found < 0 ? 0 : 1;
         for (int i = 0; i < found; i++) {
-            place += bytes || !Utf8.isInside(text[i]) ? 1 : 0;
+            place += bytes || !Utf8.isContinuationByte(text[i]) ? 1 : 0;
         }
         result(place);
     }
@@ -205,7 +205,7 @@ public final class LongTextFunctions extends Function {
         int found = needle.length == 0 ? -1 : new TextSearch(needle, false).find(text, from, text.length);
         int place = found < 0 ? 0 : skipped + 1;
         for (int i = from; i < found; i++) {
-            place += Utf8.isInside(text[i]) ? 0 : 1;
+            place += Utf8.isContinuationByte(text[i]) ? 0 : 1;
         }
         result(place);
     }

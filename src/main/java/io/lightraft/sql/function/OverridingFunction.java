@@ -112,11 +112,11 @@ public class OverridingFunction extends Function {
     @Override
     protected final void xFunc() throws SQLException {
         try {
-            if (!answered()) {
+            if (!tryFastPath()) {
                 answer(body.answer(arguments));
             }
         } catch (SQLException e) {
-            error(SqlErrors.isResult(e) ? SqlErrors.message(e) : FAULT + e);
+            error(SqlErrors.isDeterministic(e) ? SqlErrors.message(e) : FAULT + e);
         } catch (RuntimeException e) {
             error(name + "() can't take this value"); // fails the same way on every node
         } catch (Throwable e) {
@@ -125,7 +125,7 @@ public class OverridingFunction extends Function {
     }
 
     /** Sets the result through a fast path, if the function has one for these arguments. Returns whether it did. */
-    boolean answered() throws SQLException {
+    boolean tryFastPath() throws SQLException {
         return false;
     }
 

@@ -12,7 +12,7 @@ final class Utf8 {
             return first;
         }
         int c = first < 0xE0 ? first & 0x1F : first < 0xF0 ? first & 0x0F : first & 0x07;
-        for (int i = at + 1; i < end && isInside(text[i]); i++) {
+        for (int i = at + 1; i < end && isContinuationByte(text[i]); i++) {
             c = c << 6 | text[i] & 0x3F;
         }
         return c;
@@ -21,7 +21,7 @@ final class Utf8 {
     /** Returns the position after the character that starts at {@code at}. */
     static int next(byte[] text, int at, int end) {
         int next = at + 1;
-        while (next < end && isInside(text[next]) && (text[at] & 0xFF) >= 0xC0) {
+        while (next < end && isContinuationByte(text[next]) && (text[at] & 0xFF) >= 0xC0) {
             next++;
         }
         return Math.min(next, end);
@@ -30,13 +30,13 @@ final class Utf8 {
     /** Returns the start of the character that ends at {@code end}. */
     static int before(byte[] text, int end) {
         int start = end - 1;
-        while (start > 0 && isInside(text[start])) {
+        while (start > 0 && isContinuationByte(text[start])) {
             start--;
         }
         return start;
     }
 
-    static boolean isInside(byte b) {
+    static boolean isContinuationByte(byte b) {
         return (b & 0xC0) == 0x80;
     }
 }

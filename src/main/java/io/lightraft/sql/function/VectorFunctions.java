@@ -164,7 +164,7 @@ public final class VectorFunctions {
         }
         return switch (a.format) {
             case FLOAT1BIT -> signs(a.numbers, b.numbers, ofAngle);
-            case FLOAT64 -> (float) (ofAngle ? angle(a.numbers, b.numbers) : length(a.numbers, b.numbers));
+            case FLOAT64 -> (float) (ofAngle ? cosineDistance(a.numbers, b.numbers) : length(a.numbers, b.numbers));
             default -> ofAngle ? floatAngle(a.numbers, b.numbers) : floatLength(a.numbers, b.numbers);
         };
     }
@@ -181,7 +181,7 @@ public final class VectorFunctions {
         return different;
     }
 
-    private static double angle(double[] a, double[] b) {
+    private static double cosineDistance(double[] a, double[] b) {
         double product = 0;
         double ofA = 0;
         double ofB = 0;

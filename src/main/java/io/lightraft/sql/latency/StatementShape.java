@@ -118,7 +118,7 @@ record StatementShape(String sql, boolean whole) {
 
         private boolean isConstant(Token token) {
             if (token.kind() == Kind.STRING) {
-                return !isBehind(BEFORE_NAMES);
+                return !follows(BEFORE_NAMES);
             } else if (token.kind() == Kind.QUOTED) {
                 return text.charAt(token.start()) == '"' && isWhereAValueStands(token);
             }
@@ -147,10 +147,10 @@ record StatementShape(String sql, boolean whole) {
                 return false;
             }
             boolean inList = listDepth >= 0 && depth == listDepth + 1 && (last.isOther('(') || last.isOther(','));
-            return inList || isBehind(BEFORE_VALUES) || "=<>|".indexOf(text.charAt(last.end() - 1)) >= 0;
+            return inList || follows(BEFORE_VALUES) || "=<>|".indexOf(text.charAt(last.end() - 1)) >= 0;
         }
 
-        private boolean isBehind(Set<String> words) {
+        private boolean follows(Set<String> words) {
             Token last = before;
             return last != null
                     && last.kind() == Kind.WORD

@@ -9,7 +9,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.WriteAheadLog;
 import io.lightraft.sql.file.WriteGate;
-import io.lightraft.sql.state.EntryRunner.Work;
+import io.lightraft.sql.state.EntryRunner.DecodedEntry;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;
@@ -60,21 +60,21 @@ final class BatchApplier {
      *     without a command, as the API specifies
      */
     void applyAll(List<CommittedEntry> batch, List<List<StatementResult>> results) throws SQLException {
-        List<Work> together = new ArrayList<>();
+        List<DecodedEntry> together = new ArrayList<>();
         for (CommittedEntry entry : batch) {
             if (entry.index() <= database.state().index()) {
                 results.add(null);
                 continue;
             }
             applying = entry.index();
-            Work work = entries.work(entry);
+            DecodedEntry work = entries.work(entry);
             boolean alone = needsOwnTransaction(work);
             if (alone || !together.isEmpty() && !settings(together.get(0)).equals(settings(work))) {
                 apply(together, results);
                 together.clear();
             }
             if (alone) {
-                Work whole = entries.assemble(work);
+                DecodedEntry whole = entries.assemble(work);
                 apply(List.of(whole), results);
                 afterOwnTransaction(whole);
             } else {
@@ -90,7 +90,7 @@ final class BatchApplier {
      * result is on disk when this returns.
      */
     List<StatementResult> fail(CommittedEntry entry) throws SQLException {
-        Work work = entries.givenUp(entry);
+        DecodedEntry work = entries.givenUp(entry);
         database.writer().execute("PRAGMA synchronous = FULL");
         List<List<StatementResult>> results = new ArrayList<>(1);
         apply(List.of(work), results);
@@ -99,13 +99,13 @@ final class BatchApplier {
         return results.get(0);
     }
 
-    private Settings settings(Work work) {
+    private Settings settings(DecodedEntry work) {
         Settings own = work.command() == null ? null : work.command().session().settings();
         return own != null ? own : database.limits().settings();
     }
 
-    private void begin(Work work) throws SQLException {
-        if (database.writer().isWorn()) {
+    private void begin(DecodedEntry work) throws SQLException {
+        if (database.writer().needsReopen()) {
             database.reopen();
         } else if (work.recounted().get()) {
             database.readSchemaAnew(); // drops the statements that virtual tables keep prepared
@@ -114,7 +114,7 @@ final class BatchApplier {
         database.writer().begin();
     }
 
-    private boolean needsOwnTransaction(Work work) {
+    private boolean needsOwnTransaction(DecodedEntry work) {
         Command command = work.command();
         if (command instanceof Command.Write) {
             return database.hasDeferredKeys()
@@ -126,14 +126,14 @@ final class BatchApplier {
         return command != null && !(command instanceof Command.Part);
     }
 
-    private void afterOwnTransaction(Work work) throws SQLException {
+    private void afterOwnTransaction(DecodedEntry work) throws SQLException {
         Command command = work.command();
         if (command instanceof Command.HashContent) {
             hashes.hashContent();
         } else if (command instanceof Command.ChangeSettings
                 || command instanceof Command.Register
                 || command instanceof Command.RaiseRules
-                || database.writer().isWorn()
+                || database.writer().needsReopen()
                 || database.writer().number("SELECT count(*) FROM sqlite_temp_schema") > 1) { // one is Lightraft's
             database.reopen();
             gate.nextGeneration();
@@ -143,7 +143,7 @@ final class BatchApplier {
         }
     }
 
-    private void apply(List<Work> batch, List<List<StatementResult>> results) throws SQLException {
+    private void apply(List<DecodedEntry> batch, List<List<StatementResult>> results) throws SQLException {
         if (batch.isEmpty()) {
             return;
         }
@@ -155,7 +155,7 @@ final class BatchApplier {
             results.addAll(done);
             return;
         }
-        for (Work work : batch) {
+        for (DecodedEntry work : batch) {
             apply(List.of(work), results);
         }
     }
@@ -164,8 +164,8 @@ final class BatchApplier {
      * Applies a batch in one transaction. Returns null, with nothing changed, if an entry rolled the transaction back
      * or COMMIT refused it.
      */
-    private @Nullable List<List<StatementResult>> transaction(List<Work> batch) throws SQLException {
-        Work first = batch.get(0);
+    private @Nullable List<List<StatementResult>> transaction(List<DecodedEntry> batch) throws SQLException {
+        DecodedEntry first = batch.get(0);
         if (first.command() instanceof Command.Load load && first.refused().isEmpty()) {
             return load(first, load);
         }
@@ -174,7 +174,7 @@ final class BatchApplier {
         AppliedState next = database.state();
         begin(batch.get(0));
         try {
-            for (Work work : batch) {
+            for (DecodedEntry work : batch) {
                 applying = work.entry().index();
                 CommandExecutor.CommandOutcome outcome = entries.execute(work, next);
                 if (outcome != null && outcome.is(Replay.CONFLICT)) {
@@ -213,7 +213,7 @@ final class BatchApplier {
     }
 
     /** Replaces the whole database with a loaded one. Like {@link #transaction}, returns null if it was refused. */
-    private @Nullable List<List<StatementResult>> load(Work work, Command.Load load) throws SQLException {
+    private @Nullable List<List<StatementResult>> load(DecodedEntry work, Command.Load load) throws SQLException {
         applying = work.entry().index();
         List<StatementResult> done = List.of(StatementResult.NOTHING);
         AppliedState before = database.state();
@@ -232,7 +232,7 @@ final class BatchApplier {
      * Runs {@link #transaction}, and retries while the disk is full or another program has the file locked. Neither may
      * ever become an entry's result.
      */
-    private @Nullable List<List<StatementResult>> transactionWithRetries(List<Work> batch) throws SQLException {
+    private @Nullable List<List<StatementResult>> transactionWithRetries(List<DecodedEntry> batch) throws SQLException {
         DiskSpaceWaiter waiter = diskSpaceWaiter;
         boolean waits = false;
         try {

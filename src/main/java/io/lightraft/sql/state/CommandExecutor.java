@@ -12,7 +12,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.SqliteConnections;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.InternalTables;
@@ -42,7 +42,7 @@ public final class CommandExecutor implements AutoCloseable {
     static final StatementResult.Failed SEQUENCE_EXHAUSTED =
             new StatementResult.Failed(SqlErrors.ERROR, "an AUTOINCREMENT key has no number left");
 
-    private final Writer writer;
+    private final WriteConnection writer;
     private final SessionCounts counts;
     private final StatementRunner runner;
     private final RefusedStatements refused;
@@ -54,7 +54,7 @@ public final class CommandExecutor implements AutoCloseable {
     /** The statements known to roll back the whole transaction, as passed to {@link #execute}. */
     private Map<Integer, StatementResult.Failed> lost = Map.of();
 
-    public CommandExecutor(Writer writer) throws SQLException {
+    public CommandExecutor(WriteConnection writer) throws SQLException {
         this.writer = writer;
         counts = new SessionCounts(writer);
         rules = new Rules(InternalTables.version(writer.jdbc()));
@@ -129,13 +129,14 @@ public final class CommandExecutor implements AutoCloseable {
         }
         boolean atomic = command.mode() == Mode.ATOMIC;
         if (atomic) {
-            counts.mark(SAVEPOINT);
+            counts.runSavepointStatement(SAVEPOINT);
         }
         List<StatementResult> results = new ArrayList<>(command.statements().size());
         for (int i = 0; i < command.statements().size(); i++) {
             Statement statement = command.statements().get(i);
             SqlHead head = heads.get(i);
-            StatementResult result = atomic ? attempt(statement, head, moment, i) : alone(statement, head, moment, i);
+            StatementResult result =
+                    atomic ? attempt(statement, head, moment, i) : runInOwnSavepoint(statement, head, moment, i);
             results.add(result);
             if (result instanceof StatementResult.Failed failed) {
                 if (atomic) {
@@ -147,7 +148,7 @@ public final class CommandExecutor implements AutoCloseable {
             }
         }
         if (atomic) {
-            counts.mark(RELEASE);
+            counts.runSavepointStatement(RELEASE);
         }
         return new CommandOutcome(results, counts.rowid(), counts.rowsAffected());
     }
@@ -181,14 +182,14 @@ public final class CommandExecutor implements AutoCloseable {
         Statement statement = recorded.statement();
         SqlHead head = SqlHead.of(statement.sql());
         if (!OF_SAVEPOINTS.contains(head.verb())) {
-            return alone(statement, head, recorded.moment(), 0);
+            return runInOwnSavepoint(statement, head, recorded.moment(), 0);
         }
         try (PreparedStatement prepared = writer.connection().prepareStatement(statement.sql())) {
             prepared.execute();
             runner.undone();
             return counted();
         } catch (SQLException e) {
-            if (!SqlErrors.isResult(e)) {
+            if (!SqlErrors.isDeterministic(e)) {
                 throw e;
             }
             return SqlErrors.failed(e);
@@ -205,7 +206,7 @@ public final class CommandExecutor implements AutoCloseable {
         return changedSchema;
     }
 
-    private StatementResult alone(Statement statement, SqlHead head, Moment moment, int number)
+    private StatementResult runInOwnSavepoint(Statement statement, SqlHead head, Moment moment, int number)
             throws TransactionLost, SQLException {
         long rowidBefore = counts.rowid();
         begin(number);
@@ -242,9 +243,9 @@ public final class CommandExecutor implements AutoCloseable {
      */
     private void markOrBlame(String savepoint, int writer) throws TransactionLost, SQLException {
         try {
-            counts.mark(savepoint);
+            counts.runSavepointStatement(savepoint);
         } catch (SQLException e) {
-            if (writer < 0 || !rules.areAtLeast(4) || !SqlErrors.isResult(e)) {
+            if (writer < 0 || !rules.areAtLeast(4) || !SqlErrors.isDeterministic(e)) {
                 throw e;
             }
             throw new TransactionLost(writer, SqlErrors.failed(e));
@@ -321,7 +322,7 @@ public final class CommandExecutor implements AutoCloseable {
     private void afterFailure(String savepoint, int number, StatementResult.Failed failure)
             throws TransactionLost, SQLException {
         try {
-            counts.mark(savepoint);
+            counts.runSavepointStatement(savepoint);
         } catch (SQLException e) {
             if (SqlErrors.message(e).startsWith("no such savepoint")) {
                 throw new TransactionLost(number, failure);

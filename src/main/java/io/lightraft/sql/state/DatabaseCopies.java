@@ -28,7 +28,7 @@ public final class DatabaseCopies {
     private static final int WHOLE_FILE = -1;
 
     /** Space to leave free for the log and the database, which matter more than a copy. */
-    private static final long SPARE_BYTES = 16 << 20;
+    private static final long MIN_FREE_DISK_BYTES = 16 << 20;
 
     /** The start of SQLite's message about damaged pages. It comes before any messages about rows. */
     private static final String OF_PAGES = "*** in database";
@@ -39,7 +39,7 @@ public final class DatabaseCopies {
      * Copies a database while it is being written, and returns the last entry applied in the copy. Copies in one step,
      * within one read snapshot: a backup in several steps would restart on every write.
      */
-    static StateMachine.AppliedEntry copy(Path file, Path target, ClusterLimits limits) throws IOException {
+    static StateMachine.AppliedPosition copy(Path file, Path target, ClusterLimits limits) throws IOException {
         checkDiskSpace(Files.size(file), Directories.of(target));
         try (SQLiteConnection source = SqliteConnections.openReader(file, limits)) {
             int code = source.getDatabase().backup("main", target.toString(), null, 0, 0, WHOLE_FILE);
@@ -59,7 +59,7 @@ public final class DatabaseCopies {
      * @throws IOException if it doesn't
      */
     public static void checkDiskSpace(long bytes, Path directory) throws IOException {
-        long room = Files.getFileStore(directory).getUsableSpace() - SPARE_BYTES;
+        long room = Files.getFileStore(directory).getUsableSpace() - MIN_FREE_DISK_BYTES;
         if (bytes > room) {
             throw new IOException(
                     "a copy of " + (bytes >> 20) + " MiB has no room in " + directory + ": make room there");
@@ -188,7 +188,7 @@ public final class DatabaseCopies {
      *
      * @param check whether to check all of its pages too
      */
-    static StateMachine.AppliedEntry read(Path copy, boolean check) throws IOException {
+    static StateMachine.AppliedPosition read(Path copy, boolean check) throws IOException {
         try (SQLiteConnection connection = SqliteConnections.openCopy(copy)) {
             JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
             if (check) {

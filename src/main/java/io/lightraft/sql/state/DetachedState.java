@@ -2,7 +2,7 @@ package io.lightraft.sql.state;
 
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.FailedEntryException;
-import io.lightraft.node.api.state.StateMachine.AppliedEntry;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.api.state.UnappliableEntryException;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.file.ClusterLimits;
@@ -44,7 +44,7 @@ public final class DetachedState implements AutoCloseable {
         }
     }
 
-    public AppliedEntry applied() {
+    public AppliedPosition applied() {
         return machine.applied();
     }
 
@@ -62,7 +62,7 @@ public final class DetachedState implements AutoCloseable {
     }
 
     /** Makes the copy the initial state of a new cluster. */
-    public void begin(AppliedEntry beginning, UUID lineage) throws IOException {
+    public void begin(AppliedPosition beginning, UUID lineage) throws IOException {
         try {
             machine.database().recover(beginning, lineage);
         } catch (SQLException e) {

@@ -12,7 +12,7 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.NodeFault;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.state.CommandExecutor.CommandOutcome;
 import io.lightraft.sql.state.CommandExecutor.TransactionLost;
 import io.lightraft.sql.table.AppliedState;
@@ -55,7 +55,7 @@ final class EntryRunner {
      * @param refused the results, once COMMIT has refused the whole entry; otherwise empty
      * @param givenUp whether no node can apply the entry, so that it is refused without being run
      */
-    record Work(
+    record DecodedEntry(
             CommittedEntry entry,
             @Nullable Command command,
             List<SqlHead> heads,
@@ -65,7 +65,7 @@ final class EntryRunner {
             List<StatementResult> refused,
             boolean givenUp) {
 
-        Work(CommittedEntry entry, @Nullable Command command, Command.@Nullable Assembled parts) {
+        DecodedEntry(CommittedEntry entry, @Nullable Command command, Command.@Nullable Assembled parts) {
             this(entry, command, heads(command), parts, new HashMap<>(), new AtomicBoolean(), new ArrayList<>(), false);
         }
 
@@ -83,10 +83,10 @@ final class EntryRunner {
      *
      * @throws UnappliableEntryException if this release can't read it
      */
-    Work work(CommittedEntry entry) {
+    DecodedEntry work(CommittedEntry entry) {
         EntryHeader header = entry.header();
         if (header == null || database.skips(entry.index())) {
-            return new Work(entry, null, null);
+            return new DecodedEntry(entry, null, null);
         }
         try {
             if (header.formatVersion() != EntryHeader.FORMAT_VERSION) {
@@ -101,7 +101,7 @@ final class EntryRunner {
                                 + ", which this release does not know (it knows " + Rules.NEWEST.version()
                                 + "); start a newer release");
             }
-            return new Work(entry, command, null);
+            return new DecodedEntry(entry, command, null);
         } catch (IllegalArgumentException e) {
             throw new UnappliableEntryException(entry.index(), String.valueOf(e.getMessage()), e);
         }
@@ -111,19 +111,20 @@ final class EntryRunner {
      * Returns the work for an entry that was given up. A command that came in parts is not assembled, because that may
      * be the very thing no node can do. So its idempotency key is not remembered.
      */
-    Work givenUp(CommittedEntry entry) {
+    DecodedEntry givenUp(CommittedEntry entry) {
         Command command = work(entry).command();
         Command.Assembled parts = command instanceof Command.Assembled whole ? whole : null;
         List<StatementResult> result = List.of(RefusedStatements.failure(entry.index()));
-        return new Work(entry, command, Work.heads(command), parts, Map.of(), new AtomicBoolean(), result, true);
+        return new DecodedEntry(
+                entry, command, DecodedEntry.heads(command), parts, Map.of(), new AtomicBoolean(), result, true);
     }
 
     /**
      * Records the statements of a given-up entry as refused. This also locks out older releases, which don't know about
      * refused statements and would run them and the entry.
      */
-    void refuseFromNowOn(Work work) throws SQLException {
-        Writer writer = database.writer();
+    void refuseFromNowOn(DecodedEntry work) throws SQLException {
+        WriteConnection writer = database.writer();
         InternalTables.raise(writer, KNOWS_REFUSED_STATEMENTS);
         if (work.command() != null) {
             RefusedStatements.add(writer, work.entry().index(), work.command());
@@ -131,13 +132,13 @@ final class EntryRunner {
     }
 
     /** If the entry says that all parts of a command have arrived, returns the work for the assembled command. */
-    Work assemble(Work work) throws SQLException {
+    DecodedEntry assemble(DecodedEntry work) throws SQLException {
         if (!(work.command() instanceof Command.Assembled whole)
                 || !CommandParts.areComplete(database.writer(), whole)) {
             return work;
         }
         Command command = CommandCodec.decode(CommandParts.read(database.writer(), whole));
-        return new Work(work.entry(), command, whole);
+        return new DecodedEntry(work.entry(), command, whole);
     }
 
     /**
@@ -147,7 +148,7 @@ final class EntryRunner {
      * @return null if the entry holds nothing to run
      */
     @Nullable
-    CommandOutcome execute(Work work, AppliedState from) throws TransactionLost, SQLException {
+    CommandOutcome execute(DecodedEntry work, AppliedState from) throws TransactionLost, SQLException {
         List<Member> members = work.entry().members();
         if (members != null) {
             InternalTables.write(database.writer(), members);
@@ -188,9 +189,9 @@ final class EntryRunner {
     }
 
     private CommandOutcome runCommand(
-            Work work, Command command, EntryHeader header, AppliedState from, long clockMillis)
+            DecodedEntry work, Command command, EntryHeader header, AppliedState from, long clockMillis)
             throws TransactionLost, SQLException {
-        Writer writer = database.writer();
+        WriteConnection writer = database.writer();
         if (command instanceof Command.Write write) {
             try {
                 return database.executor().execute(write, work.heads(), header, from, work.lost());
@@ -219,7 +220,7 @@ final class EntryRunner {
             InternalTables.register(writer, register.name(), register.value());
         } else if (command instanceof Command.RaiseRules raise) {
             if (InternalTables.isIncomplete(database.lineage())) {
-                InternalTables.beginBy(writer, raise.version());
+                InternalTables.downgradeForNewCluster(writer, raise.version());
             }
             InternalTables.raise(writer, raise.version());
         } else if (command instanceof Command.Assembled whole) {

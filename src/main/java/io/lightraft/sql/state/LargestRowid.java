@@ -4,7 +4,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.file.SqliteConnections;
 import io.lightraft.sql.file.SqliteConnections.Instruction;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -61,7 +61,7 @@ final class LargestRowid {
     private static final int MAX_KNOWN = 500;
     private static final int MAX_KNOWN_CHARS = 1_000;
 
-    private final Writer writer;
+    private final WriteConnection writer;
     private final SessionCounts counts;
     private final boolean thorough;
 
@@ -78,14 +78,14 @@ final class LargestRowid {
     /** Caches whether a statement sets the rowid, by its text. Clients send the same few statements again and again. */
     private final Map<String, Boolean> updates = new HashMap<>();
     /** The tables that have had the largest rowid since this connection was opened; null until first needed. */
-    private @Nullable Set<String> taken;
+    private @Nullable Set<String> tablesWithLargestRowid;
 
     /**
      * Creates the check for a writer.
      *
      * @param thorough whether to check every way in which the rowid can get into a table; older rules check only some
      */
-    LargestRowid(Writer writer, SessionCounts counts, boolean thorough) {
+    LargestRowid(WriteConnection writer, SessionCounts counts, boolean thorough) {
         this.writer = writer;
         this.counts = counts;
         this.thorough = thorough;
@@ -98,8 +98,8 @@ final class LargestRowid {
         keys.clear();
         rowids.clear();
         updates.clear();
-        if (taken != null && !taken.isEmpty()) {
-            taken = null; // a table may have been renamed
+        if (tablesWithLargestRowid != null && !tablesWithLargestRowid.isEmpty()) {
+            tablesWithLargestRowid = null; // a table may have been renamed
         }
     }
 
@@ -265,15 +265,15 @@ final class LargestRowid {
      * @return an error message, or null if the statement may run
      */
     @Nullable
-    String complaintOfDrawing(SqlHead head, Statement statement) throws SQLException {
+    String checkRandomRowids(SqlHead head, Statement statement) throws SQLException {
         String table = head.table();
-        if (table == null || !head.countsRows() || taken().isEmpty()) {
+        if (table == null || !head.countsRows() || tablesWithLargestRowid().isEmpty()) {
             return null;
         }
         Set<String> tables = new LinkedHashSet<>(List.of(table));
         tables.addAll(others(table, head, statement.sql()));
         for (String some : tables) {
-            if (taken().contains(some) && isIn(some, rowid(some)) && draws(some, statement)) {
+            if (tablesWithLargestRowid().contains(some) && isIn(some, rowid(some)) && draws(some, statement)) {
                 return "table \"" + some + "\" has a row with the rowid " + LARGEST
                         + ": behind it SQLite picks rowids by"
                         + " chance, on each node another one; give that row another one first: UPDATE \"" + some
@@ -321,8 +321,8 @@ final class LargestRowid {
         return writer.number("SELECT rootpage = 0 FROM sqlite_schema WHERE name = ? COLLATE NOCASE", table) > 0;
     }
 
-    private Set<String> taken() throws SQLException {
-        Set<String> known = taken;
+    private Set<String> tablesWithLargestRowid() throws SQLException {
+        Set<String> known = tablesWithLargestRowid;
         if (known == null) {
             known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
             for (boolean named : new boolean[] {false, true}) { // reading every table's columns is slow
@@ -332,7 +332,7 @@ final class LargestRowid {
                     }
                 }
             }
-            taken = known;
+            tablesWithLargestRowid = known;
         }
         return known;
     }
@@ -359,7 +359,7 @@ final class LargestRowid {
             return writer.number("SELECT 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " = " + LARGEST) > 0
                     && !hasSequence(table);
         } catch (SQLException e) {
-            if (SqlErrors.isResult(e)) {
+            if (SqlErrors.isDeterministic(e)) {
                 return false; // the table has no rowids
             }
             throw e;

@@ -5,7 +5,7 @@ import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.Directories;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;
@@ -119,7 +119,7 @@ final class LoadedDatabase {
      */
     private StatementResult.@Nullable Failed complete(AppliedState state, @Nullable UUID command)
             throws SQLException, IOException {
-        try (Writer writer = new Writer(file, database.limits())) {
+        try (WriteConnection writer = new WriteConnection(file, database.limits())) {
             writer.connection().setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 1);
             if (database.rulesVersion() >= TAKES_ANY_PRESENT_SCHEMA) {
                 writer.number("SELECT count(*) FROM main.sqlite_schema"); // fails if it can't be read
@@ -139,7 +139,7 @@ final class LoadedDatabase {
             InternalTables.write(writer, state);
             writer.commit();
         } catch (SQLException e) {
-            if (SqlErrors.isResult(e) || SqlErrors.isDamagedFile(e)) {
+            if (SqlErrors.isDeterministic(e) || SqlErrors.isDamagedFile(e)) {
                 return SqlErrors.failed(e);
             }
             throw e;

@@ -1,13 +1,13 @@
 package io.lightraft.sql.state;
 
-import io.lightraft.node.api.state.StateMachine.AppliedEntry;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.file.ClusterLimits;
 import io.lightraft.sql.file.Directories;
 import io.lightraft.sql.file.FileUser;
 import io.lightraft.sql.file.NodeFault;
 import io.lightraft.sql.file.WriteAheadLog;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
@@ -37,13 +37,13 @@ final class OpenDatabase {
     private final Path file;
     private final List<FileUser> users = new CopyOnWriteArrayList<>();
     /** Keeps the file from being replaced while it is copied. A copy holds the read lock. */
-    private final ReadWriteLock place = new ReentrantReadWriteLock();
+    private final ReadWriteLock replaceLock = new ReentrantReadWriteLock();
 
     private volatile ClusterLimits limits;
     private volatile String lineage;
     private volatile int rulesVersion;
     private volatile Map<String, String> registry = Map.of();
-    private volatile Writer writer;
+    private volatile WriteConnection writer;
     private CommandExecutor executor;
     private IdempotencyStore keys;
     private AppliedState state;
@@ -66,7 +66,7 @@ final class OpenDatabase {
     }
 
     private void connect() throws SQLException {
-        writer = new Writer(file, limits);
+        writer = new WriteConnection(file, limits);
         InternalTables.prepare(writer, limits);
         limits = InternalTables.readLimits(writer.jdbc());
         writer.use(limits);
@@ -103,7 +103,7 @@ final class OpenDatabase {
         return registry;
     }
 
-    Writer writer() {
+    WriteConnection writer() {
         return writer;
     }
 
@@ -129,27 +129,27 @@ final class OpenDatabase {
     }
 
     /** Writes the initial state of a new cluster. It is synced, because the log relies on it and can't replay it. */
-    void begin(AppliedEntry beginning) throws SQLException {
+    void bootstrap(AppliedPosition beginning) throws SQLException {
         writer.execute("PRAGMA synchronous = FULL");
         writer.begin();
-        begin(beginning, InternalTables.firstLineage(beginning.confState()));
+        bootstrap(beginning, InternalTables.firstLineage(beginning.confState()));
         write(state.at(beginning, RunningHash.of(limits)), beginning);
         writer.execute("PRAGMA synchronous = NORMAL");
     }
 
     /** Makes the current content the initial state of a new cluster with another lineage. */
-    void recover(AppliedEntry beginning, UUID newLineage) throws SQLException {
+    void recover(AppliedPosition beginning, UUID newLineage) throws SQLException {
         writer.begin();
-        begin(beginning, newLineage);
+        bootstrap(beginning, newLineage);
         write(state.at(beginning, state.runningHash()), beginning);
     }
 
-    private void begin(AppliedEntry beginning, UUID newLineage) throws SQLException {
+    private void bootstrap(AppliedPosition beginning, UUID newLineage) throws SQLException {
         InternalTables.begin(writer, beginning, newLineage);
         lineage = newLineage.toString();
     }
 
-    private void write(AppliedState newState, AppliedEntry beginning) throws SQLException {
+    private void write(AppliedState newState, AppliedPosition beginning) throws SQLException {
         InternalTables.write(writer, beginning.members());
         InternalTables.write(writer, newState);
         writer.commit();
@@ -196,18 +196,18 @@ final class OpenDatabase {
     }
 
     /** See {@link io.lightraft.node.api.state.StateFile#copyTo}. */
-    AppliedEntry copyTo(Path target) throws IOException {
-        place.readLock().lock();
+    AppliedPosition copyTo(Path target) throws IOException {
+        replaceLock.readLock().lock();
         try {
             return DatabaseCopies.copy(file, target, limits);
         } finally {
-            place.readLock().unlock();
+            replaceLock.readLock().unlock();
         }
     }
 
     /** Replaces the file with another one, after all other users have closed it. */
     void replaceWith(Path other) throws IOException, SQLException {
-        place.writeLock().lock();
+        replaceLock.writeLock().lock();
         try {
             users.forEach(FileUser::suspend);
             closeConnection();
@@ -215,7 +215,7 @@ final class OpenDatabase {
             connect();
             users.forEach(FileUser::resume);
         } finally {
-            place.writeLock().unlock();
+            replaceLock.writeLock().unlock();
         }
     }
 

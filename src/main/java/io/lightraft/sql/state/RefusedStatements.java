@@ -5,7 +5,7 @@ import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.RunningHash;
 import io.lightraft.sql.text.SqlHead;
@@ -33,7 +33,7 @@ public final class RefusedStatements {
     private static final String ANY = "*";
     private static final int MAX_TEXTS = 100;
     private static final int MAX_VALUES = 20;
-    private static final int SHOWN_CHARS = 500;
+    private static final int MAX_SHOWN_CHARS = 500;
     private static final int HASH_CHARS = 32;
 
     /** The hashes of the refused values, by the hash of the statement's text and then by the index of its entry. */
@@ -41,7 +41,7 @@ public final class RefusedStatements {
 
     private RefusedStatements() {}
 
-    static RefusedStatements read(Writer writer) {
+    static RefusedStatements read(WriteConnection writer) {
         RefusedStatements refused = new RefusedStatements();
         InternalTables.registry(writer.jdbc()).forEach((name, value) -> {
             if (name.startsWith(PREFIX)) {
@@ -79,7 +79,7 @@ public final class RefusedStatements {
     }
 
     /** Refuses a command's statements from now on. Call this in the transaction that applies its entry as failed. */
-    static void add(Writer writer, long index, Command command) throws SQLException {
+    static void add(WriteConnection writer, long index, Command command) throws SQLException {
         Map<String, Set<String>> texts = new LinkedHashMap<>();
         for (Statement statement : culprits(command)) {
             if (texts.size() < MAX_TEXTS || texts.containsKey(statement.sql())) {
@@ -92,7 +92,7 @@ public final class RefusedStatements {
             InternalTables.register(
                     writer,
                     PREFIX + index + "/" + hash(text.getKey()),
-                    values + " " + StringUtils.truncate(text.getKey(), SHOWN_CHARS));
+                    values + " " + StringUtils.truncate(text.getKey(), MAX_SHOWN_CHARS));
         }
     }
 

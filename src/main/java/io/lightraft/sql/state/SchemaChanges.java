@@ -4,7 +4,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.LikeInSchema;
 import io.lightraft.sql.file.SqliteConnections;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -37,7 +37,7 @@ final class SchemaChanges {
      * Finds columns whose names SQLite made up at random. It numbers duplicate names, as in a join of tables that all
      * have an id: {@code id}, then {@code id:1} to {@code id:4}, then random numbers up to four billion.
      */
-    private static final String DRAWN_NAMES = "SELECT x.name, s.name FROM %1$s.sqlite_schema s"
+    private static final String RANDOM_COLUMN_NAMES = "SELECT x.name, s.name FROM %1$s.sqlite_schema s"
             + " JOIN pragma_table_xinfo(s.name, '%1$s') x WHERE s.type = 'table' AND s.name = ? COLLATE NOCASE"
             + " AND x.name GLOB '*:[1-9][0-9][0-9][0-9]*' ORDER BY x.cid";
 
@@ -47,11 +47,11 @@ final class SchemaChanges {
     private static final String DEFINITION =
             "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
 
-    private final Writer writer;
+    private final WriteConnection writer;
     /** Tables that are named like shadow tables, but are known not to be. */
     private final Set<String> ordinary = new HashSet<>();
 
-    SchemaChanges(Writer writer) {
+    SchemaChanges(WriteConnection writer) {
         this.writer = writer;
     }
 
@@ -111,7 +111,7 @@ final class SchemaChanges {
                     .close();
             return null;
         } catch (SQLException e) {
-            if (SqlErrors.isResult(e)) {
+            if (SqlErrors.isDeterministic(e)) {
                 return SqlErrors.failed(e);
             }
             throw e;
@@ -145,7 +145,7 @@ final class SchemaChanges {
         List<String> drawn = new ArrayList<>();
         String written = table;
         try (PreparedStatement select =
-                ((Connection) writer.connection()).prepareStatement(DRAWN_NAMES.formatted(schema))) {
+                ((Connection) writer.connection()).prepareStatement(RANDOM_COLUMN_NAMES.formatted(schema))) {
             select.setString(1, table);
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {

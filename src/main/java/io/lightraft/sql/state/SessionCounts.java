@@ -1,6 +1,6 @@
 package io.lightraft.sql.state;
 
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.function.OverridingFunction;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ final class SessionCounts {
      */
     private static final long MANY = 1_021;
 
-    private final Writer writer;
+    private final WriteConnection writer;
     private final DB database;
     private long rowid;
     private long rowsAffected;
@@ -36,7 +36,7 @@ final class SessionCounts {
     /** Whether anything in the schema may call changes(); null if the schema may have changed. */
     private @Nullable Boolean askedInSchema;
 
-    SessionCounts(Writer writer) throws SQLException {
+    SessionCounts(WriteConnection writer) throws SQLException {
         this.writer = writer;
         database = writer.connection().getDatabase();
         // An always empty table, used to set last_insert_rowid(). Temporary, as a read-only transaction may not write.
@@ -106,7 +106,7 @@ final class SessionCounts {
      * Begins or ends a savepoint, and preserves last_insert_rowid() and changes(). A full-text index may flush its
      * pending writes here, which changes both. The next entry could then see whether there was a COMMIT in between.
      */
-    void mark(String savepoint) throws SQLException {
+    void runSavepointStatement(String savepoint) throws SQLException {
         long changes = changes();
         long written = database.total_changes();
         writer.execute(savepoint);

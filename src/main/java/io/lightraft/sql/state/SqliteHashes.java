@@ -31,7 +31,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
 
     private static final Logger log = LoggerFactory.getLogger(SqliteHashes.class);
 
-    private static final int KEPT = 1 << 14;
+    private static final int MAX_KEPT_HASHES = 1 << 14;
 
     /**
      * How many content hashes may run at once: one for each node that may be asked. Each snapshot keeps the write-ahead
@@ -65,7 +65,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
     /** Records the running hashes of states. Pass only states that are committed. */
     synchronized void applied(List<AppliedState> states) {
         states.forEach(state -> runningHashes.put(state.index(), state.runningHash()));
-        while (runningHashes.size() > KEPT) {
+        while (runningHashes.size() > MAX_KEPT_HASHES) {
             runningHashes.pollFirstEntry();
         }
     }

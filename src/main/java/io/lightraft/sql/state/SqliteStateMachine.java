@@ -96,7 +96,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     }
 
     @Override
-    public AppliedEntry applied() {
+    public AppliedPosition applied() {
         return InternalTables.applied(database.writer().jdbc());
     }
 
@@ -119,8 +119,8 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     }
 
     /** Applies entries to a copy, and makes it the initial state of a new cluster. See {@link StateCopy}. */
-    public static void carryOn(Path copy, Iterable<List<CommittedEntry>> batches, AppliedEntry after, UUID lineage)
-            throws IOException {
+    public static void recoverCopy(
+            Path copy, Iterable<List<CommittedEntry>> batches, AppliedPosition after, UUID lineage) throws IOException {
         try (SqliteStateMachine machine = open(copy, ClusterLimits.DEFAULT)) {
             batches.forEach(machine::applyAll);
             machine.database.recover(after, lineage);
@@ -132,10 +132,10 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     }
 
     @Override
-    public void bootstrap(AppliedEntry beginning) {
+    public void bootstrap(AppliedPosition beginning) {
         gate.enterToApply();
         try {
-            database.begin(beginning);
+            database.bootstrap(beginning);
             hashes.applied(List.of(database.state()));
         } catch (SQLException e) {
             throw new NodeFault(
@@ -208,7 +208,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
             applier.applyAll(batch, results);
             return results;
         } catch (SQLException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
-            RuntimeException failure = undone(ApplyFailures.of(e, applier.applying(), file()));
+            RuntimeException failure = rollBackAfter(ApplyFailures.of(e, applier.applying(), file()));
             if (failure instanceof FailedEntryException && !results.isEmpty()) {
                 return results;
             }
@@ -231,7 +231,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         try {
             return applier.fail(entry);
         } catch (SQLException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
-            throw undone(ApplyFailures.of(e, entry.index(), file()));
+            throw rollBackAfter(ApplyFailures.of(e, entry.index(), file()));
         } finally {
             gate.leave();
         }
@@ -252,7 +252,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     }
 
     @Override
-    public AppliedEntry copyTo(Path target) throws IOException {
+    public AppliedPosition copyTo(Path target) throws IOException {
         return database.copyTo(target);
     }
 
@@ -268,12 +268,12 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     }
 
     @Override
-    public AppliedEntry inspect(Path copy) throws IOException {
+    public AppliedPosition inspect(Path copy) throws IOException {
         return DatabaseCopies.read(copy, true);
     }
 
     @Override
-    public AppliedEntry replaceWith(Path copy) throws IOException {
+    public AppliedPosition replaceWith(Path copy) throws IOException {
         try {
             database.replaceWith(copy);
             return applied();
@@ -302,7 +302,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     /**
      * Rolls back the failed transaction, discards the connection's state if needed, and returns the exception to throw.
      */
-    private RuntimeException undone(RuntimeException failure) {
+    private RuntimeException rollBackAfter(RuntimeException failure) {
         try {
             database.writer().rollback();
             if (failure instanceof FailedEntryException) {

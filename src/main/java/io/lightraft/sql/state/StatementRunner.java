@@ -12,7 +12,7 @@ import io.lightraft.sql.file.Directories;
 import io.lightraft.sql.file.LongTexts;
 import io.lightraft.sql.file.Parameters;
 import io.lightraft.sql.file.ViewColumns;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.NodeFunctions;
 import io.lightraft.sql.function.OverridingFunction;
@@ -40,12 +40,12 @@ final class StatementRunner implements AutoCloseable {
             new StatementResult.Failed(SqlErrors.TOO_HEAVY, "a text is too long for SQLite's own functions");
 
     /** With less free space than this, SQLite's "full" error is taken to mean a full disk. */
-    private static final long ROOM_BYTES = 64L << 20;
+    private static final long MIN_FREE_DISK_BYTES = 64L << 20;
 
     private static final SqlHead READ = SqlHead.of("SELECT");
     private static final Statement EMPTY_NO_SEQUENCE = Statement.of("DELETE FROM temp._lightraft_rowid WHERE 0");
 
-    private final Writer writer;
+    private final WriteConnection writer;
     private final ClusterLimits limits;
     private final SessionCounts counts;
     private final StepBudget budget = new StepBudget();
@@ -63,7 +63,7 @@ final class StatementRunner implements AutoCloseable {
     /** Whether a statement has changed the schema since {@link #begin}. */
     private boolean changedSchema;
 
-    StatementRunner(Writer writer, SessionCounts counts, Rules rules) throws SQLException {
+    StatementRunner(WriteConnection writer, SessionCounts counts, Rules rules) throws SQLException {
         this.writer = writer;
         limits = writer.limits();
         this.counts = counts;
@@ -104,8 +104,8 @@ final class StatementRunner implements AutoCloseable {
         StatementResult result = readOnly(recorded);
         if (result instanceof StatementResult.Failed failed && failed.code() == SqlErrors.READONLY) {
             // Reading a full-text table's terms first flushes its pending writes. A savepoint flushes them beforehand.
-            counts.mark("SAVEPOINT _lightraft_read");
-            counts.mark("RELEASE _lightraft_read");
+            counts.runSavepointStatement("SAVEPOINT _lightraft_read");
+            counts.runSavepointStatement("RELEASE _lightraft_read");
             result = readOnly(recorded);
         }
         return result;
@@ -156,7 +156,7 @@ final class StatementRunner implements AutoCloseable {
         try {
             if (head.verb().equals("PRAGMA")) {
                 String pragma = writer.settings().take(statement.sql());
-                return run(new Statement(pragma, statement.positional(), statement.named()), head);
+                return executeWithTextLimits(new Statement(pragma, statement.positional(), statement.named()), head);
             }
             String refusal = writer.settings().refusal();
             if (refusal != null) {
@@ -165,12 +165,12 @@ final class StatementRunner implements AutoCloseable {
             StatementResult complaint = rules.areAtLeast(4)
                     ? complaint(statement, head)
                     : rules.areAtLeast(2) ? schema.complaintOfLike(statement.sql(), head) : null;
-            if (complaint == null && isOfNoSequence(head)) {
-                return run(EMPTY_NO_SEQUENCE, head);
+            if (complaint == null && emptiesMissingSequence(head)) {
+                return executeWithTextLimits(EMPTY_NO_SEQUENCE, head);
             }
             return complaint != null
                     ? complaint
-                    : head.changesSchema() ? change(statement, head) : run(statement, head);
+                    : head.changesSchema() ? change(statement, head) : executeWithTextLimits(statement, head);
         } catch (SQLException e) {
             return failure(e, head);
         } catch (DataAccessException e) {
@@ -191,7 +191,7 @@ final class StatementRunner implements AutoCloseable {
     /** Checks a statement before it runs. Returns the failure to report, or null if it may run. */
     private StatementResult.@Nullable Failed complaint(Statement statement, SqlHead head) throws SQLException {
         StatementResult.Failed complaint = schema.complaint(statement.sql(), head);
-        String draws = complaint == null ? largest.complaintOfDrawing(head, statement) : null;
+        String draws = complaint == null ? largest.checkRandomRowids(head, statement) : null;
         return draws == null ? complaint : new StatementResult.Failed(SqlErrors.REFUSED, draws);
     }
 
@@ -199,7 +199,7 @@ final class StatementRunner implements AutoCloseable {
      * Whether a statement empties a sqlite_sequence that doesn't exist. A dump has such a statement if its database
      * once had an AUTOINCREMENT table, and must not fail because of it.
      */
-    private boolean isOfNoSequence(SqlHead head) throws SQLException {
+    private boolean emptiesMissingSequence(SqlHead head) throws SQLException {
         return head.verb().equals("DELETE")
                 && "sqlite_sequence".equalsIgnoreCase(head.table())
                 && rules.areAtLeast(4)
@@ -208,14 +208,15 @@ final class StatementRunner implements AutoCloseable {
 
     private StatementResult change(Statement statement, SqlHead head) throws SQLException {
         changedSchema = true;
-        boolean byHand =
-                head.isSchemaTable() && writer.settings().takesSchema() && VirtualTableRow.of(statement.sql()) != null;
+        boolean byHand = head.isSchemaTable()
+                && writer.settings().isWritableSchema()
+                && VirtualTableRow.of(statement.sql()) != null;
         if (byHand) {
             writer.execute("PRAGMA writable_schema = 1");
         }
         StatementResult result;
         try {
-            result = run(statement, head);
+            result = executeWithTextLimits(statement, head);
         } finally {
             forgetSchema();
             if (byHand) {
@@ -229,13 +230,13 @@ final class StatementRunner implements AutoCloseable {
     }
 
     /** Runs a statement, switching to replacement functions if a text is too long for SQLite's own. */
-    private StatementResult run(Statement statement, SqlHead head) throws SQLException {
+    private StatementResult executeWithTextLimits(Statement statement, SqlHead head) throws SQLException {
         boolean limited = false;
-        if (isTransaction && texts.concern(statement.sql())) {
+        if (isTransaction && texts.hasSlowCalls(statement.sql())) {
             texts.replaceFunctions(); // a write that hit the length limit would end the transaction
         } else if (!isTransaction) {
-            if (texts.hasReplacedFunctions() && texts.concern(statement.sql())) {
-                writer.wear(); // so that the next connection has the fast built-in functions again
+            if (texts.hasReplacedFunctions() && texts.hasSlowCalls(statement.sql())) {
+                writer.markForReopen(); // so that the next connection has the fast built-in functions again
             }
             limited = texts.limit(statement.sql());
         }
@@ -255,10 +256,10 @@ final class StatementRunner implements AutoCloseable {
             texts.unlimit();
         }
         texts.allowLongPatterns(statement, false);
-        writer.wear();
+        writer.markForReopen();
         if (head != READ) {
             counts.restore(rowid, affected);
-            counts.mark(CommandExecutor.ROLLBACK_TO);
+            counts.runSavepointStatement(CommandExecutor.ROLLBACK_TO);
         }
         return once(statement, head);
     }
@@ -298,7 +299,7 @@ final class StatementRunner implements AutoCloseable {
         if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT) && budget.exceeded()) {
             return TOO_HEAVY;
         }
-        if (SqlErrors.isResult(e)) {
+        if (SqlErrors.isDeterministic(e)) {
             StatementResult.Failed failed = SqlErrors.failed(e);
             return failed.message().equals("string or blob too big") && rules.areAtLeast(4)
                     ? new StatementResult.Failed(failed.code(), failed.message() + " (valueBytes)")
@@ -316,7 +317,7 @@ final class StatementRunner implements AutoCloseable {
     }
 
     private boolean isDiskShort() {
-        return Directories.freeBytes(writer.file()) < ROOM_BYTES;
+        return Directories.freeBytes(writer.file()) < MIN_FREE_DISK_BYTES;
     }
 
     private StatementResult result(Statement statement, SqlHead head, Cursor cursor) throws SQLException {

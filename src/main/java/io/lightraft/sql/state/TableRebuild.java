@@ -4,7 +4,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.SqliteConnections;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -43,10 +43,10 @@ final class TableRebuild {
             + " AND EXISTS(SELECT 1 FROM pragma_foreign_key_list(s.name, 'main') AS f"
             + " WHERE f.\"table\" = ?1 COLLATE NOCASE)";
 
-    private final Writer writer;
+    private final WriteConnection writer;
     private final SessionCounts counts;
 
-    TableRebuild(Writer writer, SessionCounts counts) {
+    TableRebuild(WriteConnection writer, SessionCounts counts) {
         this.writer = writer;
         this.counts = counts;
     }
@@ -127,7 +127,7 @@ final class TableRebuild {
             return run.run(drop);
         }
         boolean done = false;
-        counts.mark("SAVEPOINT _lightraft_drop");
+        counts.runSavepointStatement("SAVEPOINT _lightraft_drop");
         try {
             rename(dropped);
             counts.forgetOwn();
@@ -151,9 +151,9 @@ final class TableRebuild {
     private void end(boolean done) throws SQLException {
         try {
             if (!done) {
-                counts.mark("ROLLBACK TO _lightraft_drop");
+                counts.runSavepointStatement("ROLLBACK TO _lightraft_drop");
             }
-            counts.mark("RELEASE _lightraft_drop");
+            counts.runSavepointStatement("RELEASE _lightraft_drop");
         } catch (SQLException e) {
             if (!SqlErrors.message(e).startsWith("no such savepoint")) {
                 throw e;
@@ -185,7 +185,7 @@ final class TableRebuild {
                 }
             }
         } catch (SQLException e) {
-            if (!SqlErrors.isResult(e)) {
+            if (!SqlErrors.isDeterministic(e)) {
                 throw e;
             }
         }

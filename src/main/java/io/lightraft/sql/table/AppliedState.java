@@ -1,6 +1,6 @@
 package io.lightraft.sql.table;
 
-import io.lightraft.node.api.state.StateMachine.AppliedEntry;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
 
 /**
@@ -23,7 +23,7 @@ public record AppliedState(
         long runningHash) {
 
     /** Returns a copy of this state, moved to the log position where a cluster begins. */
-    public AppliedState at(AppliedEntry beginning, long hash) {
+    public AppliedState at(AppliedPosition beginning, long hash) {
         return new AppliedState(
                 beginning.index(),
                 beginning.term(),

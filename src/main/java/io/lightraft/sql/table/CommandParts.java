@@ -1,7 +1,7 @@
 package io.lightraft.sql.table;
 
 import io.lightraft.sql.command.Command;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -42,11 +42,11 @@ public final class CommandParts {
 
     private CommandParts() {}
 
-    static void create(Writer writer) throws SQLException {
+    static void create(WriteConnection writer) throws SQLException {
         writer.execute(CREATE);
     }
 
-    public static void add(Writer writer, Command.Part part, long logClockMillis) throws SQLException {
+    public static void add(WriteConnection writer, Command.Part part, long logClockMillis) throws SQLException {
         if (part.number() == 0) {
             dropAbandoned(writer, logClockMillis);
         }
@@ -59,13 +59,14 @@ public final class CommandParts {
     }
 
     /** Drops abandoned parts, once every ten minutes of the log's clock. Must be called for each entry. */
-    public static void passTime(Writer writer, long clockMillisBefore, long logClockMillis) throws SQLException {
+    public static void passTime(WriteConnection writer, long clockMillisBefore, long logClockMillis)
+            throws SQLException {
         if (logClockMillis / POLL_MILLIS != clockMillisBefore / POLL_MILLIS && countsFromLastPart(writer)) {
             dropAbandoned(writer, logClockMillis);
         }
     }
 
-    private static void dropAbandoned(Writer writer, long logClockMillis) throws SQLException {
+    private static void dropAbandoned(WriteConnection writer, long logClockMillis) throws SQLException {
         writer.execute(
                 countsFromLastPart(writer)
                         ? "DELETE FROM _lightraft_parts WHERE NOT" + LIVING.formatted(TABLE)
@@ -73,7 +74,7 @@ public final class CommandParts {
                 logClockMillis - LIFETIME_MILLIS);
     }
 
-    private static boolean countsFromLastPart(Writer writer) throws SQLException {
+    private static boolean countsFromLastPart(WriteConnection writer) throws SQLException {
         return writer.number("SELECT format_version FROM _lightraft_state") >= RULES_OF_LAST_PART;
     }
 
@@ -83,7 +84,7 @@ public final class CommandParts {
      * @param schema the name under which the other database is attached
      * @param done a command whose parts are no longer needed; may be null
      */
-    public static void copy(Writer writer, String schema, @Nullable UUID done, long logClockMillis)
+    public static void copy(WriteConnection writer, String schema, @Nullable UUID done, long logClockMillis)
             throws SQLException {
         String parts = schema + "." + TABLE;
         writer.execute(
@@ -93,7 +94,7 @@ public final class CommandParts {
                 countsFromLastPart(writer) ? logClockMillis - LIFETIME_MILLIS : 0);
     }
 
-    public static boolean areComplete(Writer writer, Command.Assembled whole) throws SQLException {
+    public static boolean areComplete(WriteConnection writer, Command.Assembled whole) throws SQLException {
         return writer.number(
                         "SELECT count(*) FROM _lightraft_parts WHERE command = ?",
                         whole.command().toString())
@@ -103,7 +104,7 @@ public final class CommandParts {
     /**
      * Supplies a stream of a command's parts in order, each time from the start. Only one part is in memory at once.
      */
-    public static Supplier<InputStream> read(Writer writer, Command.Assembled whole) {
+    public static Supplier<InputStream> read(WriteConnection writer, Command.Assembled whole) {
         return () -> new SequenceInputStream(Collections.enumeration(new AbstractList<InputStream>() {
             @Override
             public InputStream get(int number) {
@@ -122,14 +123,14 @@ public final class CommandParts {
         }));
     }
 
-    public static void remove(Writer writer, Command.Assembled whole) throws SQLException {
+    public static void remove(WriteConnection writer, Command.Assembled whole) throws SQLException {
         writer.execute(
                 "DELETE FROM _lightraft_parts WHERE command = ?",
                 whole.command().toString());
     }
 
     /** Drops the parts of an incomplete command that its sender has abandoned. */
-    public static void giveUp(Writer writer, Command.Assembled whole) throws SQLException {
+    public static void giveUp(WriteConnection writer, Command.Assembled whole) throws SQLException {
         if (countsFromLastPart(writer)) {
             remove(writer, whole);
         }

@@ -5,7 +5,7 @@ import io.lightraft.sql.command.ResultCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.SqliteConnections;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -41,7 +41,7 @@ public final class IdempotencyStore {
     public static final String OF_DRIVERS = "jdbc:";
 
     /** How long a short-lived key is remembered, unless there are more than {@link #MAX_SHORT_LIVED}. */
-    public static final long SHORT_LIFE_MILLIS = 600_000;
+    public static final long SHORT_LIFETIME_MILLIS = 600_000;
 
     private static final String OF_CLIENTS = "_lightraft_keys";
     /** The table of transactions' keys, under rules before version 4. */
@@ -61,8 +61,8 @@ public final class IdempotencyStore {
      */
     private static final int STEPS_PER_LIFETIME = 10;
 
-    private static final int EXPIRED_AT_ONCE = 64;
-    private static final int MESSAGE_CHARS = 500;
+    private static final int MAX_EXPIRED_PER_ENTRY = 64;
+    private static final int MAX_MESSAGE_CHARS = 500;
 
     private static final String CREATE_LIMITS = """
             CREATE TABLE _lightraft_key_limits(
@@ -71,14 +71,14 @@ public final class IdempotencyStore {
               max_keys INTEGER NOT NULL,
               max_result_bytes INTEGER NOT NULL) STRICT""";
 
-    private final Writer writer;
+    private final WriteConnection writer;
     private final long lifetimeMillis;
     private final long maxKeys;
     private final int maxResultBytes;
     private final boolean hasShortLived;
 
     /** Opens the store, with the limits that the database keeps. */
-    public IdempotencyStore(Writer writer) throws SQLException {
+    public IdempotencyStore(WriteConnection writer) throws SQLException {
         this.writer = writer;
         lifetimeMillis = writer.number("SELECT lifetime_millis FROM _lightraft_key_limits");
         maxKeys = writer.number("SELECT max_keys FROM _lightraft_key_limits");
@@ -87,22 +87,22 @@ public final class IdempotencyStore {
     }
 
     /** Creates the table of clients' keys, inside the transaction that creates the other internal tables. */
-    static void create(Writer writer) throws SQLException {
+    static void create(WriteConnection writer) throws SQLException {
         createTable(writer, OF_CLIENTS);
         writer.execute(CREATE_LIMITS);
         writer.execute("INSERT INTO _lightraft_key_limits VALUES(1, 0, 65536, 8192)");
     }
 
     /** Makes the table of short-lived keys, which came with version 4 of the rules. */
-    static void createShortLived(Writer writer) throws SQLException {
+    static void createShortLived(WriteConnection writer) throws SQLException {
         createTable(writer, SHORT_LIVED);
     }
 
-    static void dropShortLived(Writer writer) throws SQLException {
+    static void dropShortLived(WriteConnection writer) throws SQLException {
         writer.execute("DROP TABLE " + SHORT_LIVED);
     }
 
-    static void createTable(Writer writer, String name) throws SQLException {
+    static void createTable(WriteConnection writer, String name) throws SQLException {
         writer.execute("""
                 CREATE TABLE %s(
                   key TEXT PRIMARY KEY,
@@ -148,7 +148,8 @@ public final class IdempotencyStore {
             long expired = logClockMillis - lifetimeMillis;
             writer.execute(
                     "DELETE FROM _lightraft_keys WHERE clock_millis <= ? AND number IN"
-                            + " (SELECT number FROM _lightraft_keys ORDER BY number LIMIT " + EXPIRED_AT_ONCE + ")",
+                            + " (SELECT number FROM _lightraft_keys ORDER BY number LIMIT " + MAX_EXPIRED_PER_ENTRY
+                            + ")",
                     expired);
             writer.execute("DELETE FROM _lightraft_keys WHERE key = ? AND clock_millis <= ?", key.text(), expired);
         }
@@ -239,7 +240,7 @@ public final class IdempotencyStore {
                             + " AND (number <= ? OR number <= ? AND clock_millis <= ?)",
                     number - MAX_SHORT_LIVED,
                     number - MIN_SHORT_LIVED,
-                    logClockMillis - SHORT_LIFE_MILLIS);
+                    logClockMillis - SHORT_LIFETIME_MILLIS);
         } else {
             writer.execute(
                     "DELETE FROM " + table + " WHERE number <= ?",
@@ -257,7 +258,7 @@ public final class IdempotencyStore {
             fate = (atomic
                             ? "nothing was done, as a statement failed: "
                             : failures.size() + " of its " + results.size() + " statements failed, the first with: ")
-                    + StringUtils.truncate(failures.get(0).message(), MESSAGE_CHARS);
+                    + StringUtils.truncate(failures.get(0).message(), MAX_MESSAGE_CHARS);
         }
         return "this write came before with the same idempotency key and was not repeated; its result was too large to"
                 + " be kept, but " + fate;

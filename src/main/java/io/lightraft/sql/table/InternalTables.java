@@ -1,12 +1,12 @@
 package io.lightraft.sql.table;
 
 import io.lightraft.node.api.Member;
-import io.lightraft.node.api.state.StateMachine.AppliedEntry;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.file.ClusterLimits;
 import io.lightraft.sql.file.SqliteConnections;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Collections;
@@ -67,7 +67,7 @@ public final class InternalTables {
 
     private static final String INCOMPLETE = "-0000-000000000000";
 
-    /** The newest version of the rules that the previous release knows; see {@link #beginBy}. */
+    /** The newest version of the rules that the previous release knows; see {@link #downgradeForNewCluster}. */
     private static final int PREVIOUS = Rules.NEWEST.version() - 1;
 
     private InternalTables() {}
@@ -77,7 +77,7 @@ public final class InternalTables {
      *
      * @throws IllegalStateException if the file holds another database, or was written by a newer release
      */
-    public static void prepare(Writer writer, ClusterLimits limits) throws SQLException {
+    public static void prepare(WriteConnection writer, ClusterLimits limits) throws SQLException {
         boolean ours = writer.number("SELECT count(*) FROM sqlite_schema WHERE name = '_lightraft_state'") > 0;
         if (!ours) {
             if (writer.number("SELECT count(*) FROM sqlite_schema") > 0) {
@@ -121,7 +121,7 @@ public final class InternalTables {
      * Switches to newer rules, at the same entry on every node. From then on, a node that doesn't know them refuses the
      * database. Call it within a transaction.
      */
-    public static void raise(Writer writer, int version) throws SQLException {
+    public static void raise(WriteConnection writer, int version) throws SQLException {
         int before = version(writer.jdbc());
         if (before < 2 && version >= 2) {
             createNewIn2(writer);
@@ -139,29 +139,29 @@ public final class InternalTables {
      * Goes back to the previous release's rules if a new cluster begins with them, because it has nodes of both
      * releases. Call it for the cluster's first command, within a transaction.
      */
-    public static void beginBy(Writer writer, int version) throws SQLException {
+    public static void downgradeForNewCluster(WriteConnection writer, int version) throws SQLException {
         if (version == PREVIOUS && version(writer.jdbc()) > PREVIOUS) {
             IdempotencyStore.dropShortLived(writer);
             writer.execute("UPDATE _lightraft_state SET format_version = ?", PREVIOUS);
         }
     }
 
-    private static void createNewIn2(Writer writer) throws SQLException {
+    private static void createNewIn2(WriteConnection writer) throws SQLException {
         CommandParts.create(writer);
         IdempotencyStore.createTable(writer, IdempotencyStore.OF_TRANSACTIONS);
     }
 
-    private static void createNewIn3(Writer writer) throws SQLException {
+    private static void createNewIn3(WriteConnection writer) throws SQLException {
         writer.execute("CREATE TABLE _lightraft_registry(name TEXT PRIMARY KEY, value TEXT NOT NULL)"
                 + " STRICT, WITHOUT ROWID");
     }
 
-    private static void createNewIn4(Writer writer) throws SQLException {
+    private static void createNewIn4(WriteConnection writer) throws SQLException {
         IdempotencyStore.createShortLived(writer);
     }
 
     /** Stores or removes a text in the registry; see {@link io.lightraft.sql.command.Command.Register}. */
-    public static void register(Writer writer, String name, @Nullable String value) throws SQLException {
+    public static void register(WriteConnection writer, String name, @Nullable String value) throws SQLException {
         writer.execute("DELETE FROM _lightraft_registry WHERE name = ?", name);
         if (value != null) {
             writer.execute("INSERT INTO _lightraft_registry VALUES(?, ?)", name, value);
@@ -214,7 +214,7 @@ public final class InternalTables {
             "foreignKeys", "_lightraft_state SET foreign_keys",
             "keyLifetimeMs", "_lightraft_key_limits SET lifetime_millis");
 
-    public static void change(Writer writer, Map<String, Long> settings) throws SQLException {
+    public static void change(WriteConnection writer, Map<String, Long> settings) throws SQLException {
         for (Map.Entry<String, Long> setting : settings.entrySet()) {
             String column = COLUMNS.get(setting.getKey());
             if (column != null) {
@@ -223,7 +223,7 @@ public final class InternalTables {
         }
     }
 
-    public static void write(Writer writer, AppliedState state) throws SQLException {
+    public static void write(WriteConnection writer, AppliedState state) throws SQLException {
         writer.execute(
                 UPDATE,
                 state.index(),
@@ -236,7 +236,7 @@ public final class InternalTables {
                 state.runningHash());
     }
 
-    public static void write(Writer writer, List<Member> members) throws SQLException {
+    public static void write(WriteConnection writer, List<Member> members) throws SQLException {
         writer.execute("DELETE FROM _lightraft_members");
         for (Member member : members) {
             writer.execute(
@@ -250,18 +250,18 @@ public final class InternalTables {
     }
 
     /** Returns the last applied entry, with the cluster's members at that entry. */
-    public static AppliedEntry applied(JdbcTemplate jdbc) {
+    public static AppliedPosition applied(JdbcTemplate jdbc) {
         AppliedState state = readState(jdbc);
         List<Member> members = jdbc.query(
                 "SELECT node_id, client_address, rpc_address, http_address, stays_learner FROM _lightraft_members"
                         + " ORDER BY node_id",
                 (row, number) -> new Member(
                         row.getInt(1), row.getString(2), row.getString(3), row.getString(4), row.getBoolean(5)));
-        return new AppliedEntry(state.index(), state.term(), state.confState(), members);
+        return new AppliedPosition(state.index(), state.term(), state.confState(), members);
     }
 
     /** Records the lineage of the cluster that begins with this state. */
-    public static void begin(Writer writer, AppliedEntry beginning, UUID lineage) throws SQLException {
+    public static void begin(WriteConnection writer, AppliedPosition beginning, UUID lineage) throws SQLException {
         writer.execute(
                 "INSERT INTO _lightraft_recoveries VALUES(?, ?, ?)",
                 beginning.index(),
@@ -286,7 +286,7 @@ public final class InternalTables {
      * Completes the lineage with the seed of the cluster's first command. That distinguishes the cluster from one that
      * the same nodes begin after losing their disks.
      */
-    public static void complete(Writer writer, String lineage, long seed) throws SQLException {
+    public static void complete(WriteConnection writer, String lineage, long seed) throws SQLException {
         UUID complete = new UUID(UUID.fromString(lineage).getMostSignificantBits(), seed);
         writer.execute("UPDATE _lightraft_recoveries SET lineage = ? WHERE lineage = ?", complete.toString(), lineage);
     }

@@ -101,7 +101,7 @@ final class Pragmas {
         }
         if (name.equals("table_list") && !sets) {
             String ofSchema = qualified ? " WHERE schema = '" + schema + "'" : "";
-            return SqlText.of(VisibleSchema.in("SELECT * FROM pragma_table_list" + ofSchema), Kind.LOCAL_READ);
+            return SqlText.of(VisibleSchema.rewrite("SELECT * FROM pragma_table_list" + ofSchema), Kind.LOCAL_READ);
         }
         if (OF_THE_NODE.contains(name)) {
             return SqlText.of(sql, Kind.LOCAL_READ);

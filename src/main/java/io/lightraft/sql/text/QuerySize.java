@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 public final class QuerySize {
 
     /** The number of terms from which a statement is refused. That many take seconds to prepare, at 200 bytes each. */
-    public static final double MAX = 1 << 24;
+    public static final double MAX_SIZE = 1 << 24;
 
     /** The size below which a view or a column can't make a short statement large. */
-    public static final double SMALL = 30;
+    public static final double MAX_SMALL_SIZE = 30;
 
-    /** The error message for a statement that reaches {@link #MAX}. */
+    /** The error message for a statement that reaches {@link #MAX_SIZE}. */
     public static final String TOO_LARGE =
             "SQLite would need gigabytes to prepare this: its subqueries or views use each other's columns several times,"
                     + " which multiplies; write WITH name AS MATERIALIZED (...) for one of them, or keep its rows in a table";

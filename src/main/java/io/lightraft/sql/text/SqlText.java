@@ -86,7 +86,7 @@ public record SqlText(
 
     /** The text to show to people. */
     public String shown() {
-        return VisibleSchema.out(sql);
+        return VisibleSchema.restore(sql);
     }
 
     /**
@@ -133,7 +133,7 @@ public record SqlText(
         if (!control.isNone()) {
             return new SqlText(given, Kind.CONTROL, head, control, null, false, "", 0);
         }
-        String sql = VisibleSchema.in(given);
+        String sql = VisibleSchema.rewrite(given);
         return switch (head.verb()) {
             case "INSERT", "REPLACE", "UPDATE", "DELETE" ->
                 head.isSchemaTable() && VirtualTableRow.of(sql) == null

@@ -59,8 +59,8 @@ final class VisibleSchema {
 
     private VisibleSchema() {}
 
-    /** Undoes {@link #in} for display, as the author would not recognize the rewritten statement. */
-    static String out(String sql) {
+    /** Undoes {@link #rewrite} for display, as the author would not recognize the rewritten statement. */
+    static String restore(String sql) {
         String without = ADDED.matcher(sql).replaceAll("");
         return without.equals(sql)
                 ? sql
@@ -83,7 +83,7 @@ final class VisibleSchema {
     }
 
     /** Rewrites a statement that reads the schema so that it sees only the user's tables. */
-    static String in(String sql) {
+    static String rewrite(String sql) {
         if (!isSuspect(sql)) {
             return sql;
         }

@@ -7,7 +7,7 @@ import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.transaction.TransactionFates.Fate;
+import io.lightraft.sql.transaction.TransactionFates.CommitFate;
 import io.lightraft.sql.transaction.TransactionReply.Status;
 import io.lightraft.sql.transaction.TransactionRequest.Kind;
 import java.io.IOException;
@@ -29,7 +29,7 @@ public final class ClientTransaction {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     /** How long to wait for each answer from a leader that is still committing after the deadline. */
-    private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long ANSWER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** The time reserved for an answer to arrive before the deadline is a tenth of the timeout, but at most this. */
     private static final long MAX_DELIVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -39,7 +39,7 @@ public final class ClientTransaction {
 
     private static final String NO_ANSWER = "the leader did not answer";
 
-    private final TransactionEnvironment around;
+    private final TransactionEnvironment environment;
     private final SessionValues session;
     private volatile UUID name = UUID.randomUUID();
     private long sequence;
@@ -48,8 +48,8 @@ public final class ClientTransaction {
     /** The id of the node where the transaction runs; null until something has been sent. */
     private volatile @Nullable Integer host;
 
-    ClientTransaction(TransactionEnvironment around, SessionValues session) {
-        this.around = around;
+    ClientTransaction(TransactionEnvironment environment, SessionValues session) {
+        this.environment = environment;
         this.session = session;
     }
 
@@ -104,41 +104,43 @@ public final class ClientTransaction {
                 new Command.Write(List.of(), Mode.EACH, session, key),
                 deadline.remaining(),
                 work);
-        long since = around.fates().clockMillis();
+        long since = environment.fates().clockMillis();
         long end = deadline.nanoTime();
-        long workEnd = Math.max(end, around.time().nanoTime() + work.toNanos());
+        long workEnd = Math.max(end, environment.time().nanoTime() + work.toNanos());
         long lastTerm = term;
         boolean interrupted = false;
         try {
             while (true) {
                 long fromTerm = lastTerm;
-                TransactionReply reply = ask(where, request, end, workEnd, () -> told(key, fromTerm, since));
+                TransactionReply reply =
+                        ask(where, request, end, workEnd, () -> replyFromLocalState(key, fromTerm, since));
                 if (Thread.interrupted()) { // clears the flag, which would keep it from finding the outcome
                     interrupted = true;
-                    end = Math.min(end, around.time().nanoTime() + INTERRUPTED_NANOS);
+                    end = Math.min(end, environment.time().nanoTime() + INTERRUPTED_NANOS);
                     workEnd = Math.min(workEnd, end);
                 }
                 if (reply.status() == Status.COMMITTED) {
                     // Wait until it is applied here, so that the next read on this node sees it, whatever its level.
                     long pause = POLL_NANOS;
-                    while (around.fates().of(key, lastTerm, since) instanceof Fate.Open
+                    while (environment.fates().of(key, lastTerm, since) instanceof CommitFate.Undecided
                             && remaining(end) > 0
                             && !Thread.currentThread().isInterrupted()) {
-                        around.time().pause(pause);
+                        environment.time().pause(pause);
                         pause = Math.min(RETRY_NANOS, pause + pause / 4);
                     }
                 }
-                if (reply.status() == Status.NOT_KNOWN && around.catchUp(Duration.ofNanos(remaining(end)))) {
+                if (reply.status() == Status.NOT_KNOWN && environment.catchUp(Duration.ofNanos(remaining(end)))) {
                     lastTerm = TransactionFates.ANY_TERM; // the node where it ran will never append it now
                 } else if (reply.status() != Status.UNKNOWN && reply.status() != Status.NOT_KNOWN) {
                     return reply;
                 }
-                TransactionReply told = told(key, lastTerm, since);
-                if (told != null) {
-                    return told;
+                TransactionReply replyFromLocalState = replyFromLocalState(key, lastTerm, since);
+                if (replyFromLocalState != null) {
+                    return replyFromLocalState;
                 }
-                boolean atWork = reply.message().equals(ServedTransaction.AT_WORK) && around.leadsStill(where, term);
-                around.time().pause(RETRY_NANOS);
+                boolean atWork =
+                        reply.message().equals(ServedTransaction.AT_WORK) && environment.leadsStill(where, term);
+                environment.time().pause(RETRY_NANOS);
                 if (remaining(atWork ? workEnd : end) == 0) {
                     close(); // if the COMMIT never arrived, the transaction would hold others up
                     return TransactionReply.of(Status.UNKNOWN, reply.message());
@@ -159,10 +161,10 @@ public final class ClientTransaction {
             long workEnd,
             Supplier<@Nullable TransactionReply> otherwise) {
         long left = remaining(end);
-        long answerTimeout = left > 0 ? left : Math.min(MAX_SILENCE_NANOS, remaining(workEnd));
+        long answerTimeout = left > 0 ? left : Math.min(ANSWER_TIMEOUT_NANOS, remaining(workEnd));
         long timeout = answerTimeout - Math.min(MAX_DELIVERY_NANOS, answerTimeout / 10);
         try {
-            return around.ask(
+            return environment.ask(
                     where, request.within(Duration.ofNanos(timeout)), Duration.ofNanos(answerTimeout), otherwise);
         } catch (IOException e) {
             return TransactionReply.of(Status.UNKNOWN, NO_ANSWER);
@@ -175,11 +177,11 @@ public final class ClientTransaction {
     }
 
     /** Returns the outcome of the COMMIT according to this node's state, or null if the state doesn't show it. */
-    private @Nullable TransactionReply told(IdempotencyKey key, long lastTerm, long since) {
-        Fate fate = around.fates().of(key, lastTerm, since);
-        if (fate instanceof Fate.Applied applied) {
+    private @Nullable TransactionReply replyFromLocalState(IdempotencyKey key, long lastTerm, long since) {
+        CommitFate fate = environment.fates().of(key, lastTerm, since);
+        if (fate instanceof CommitFate.Applied applied) {
             return TransactionReply.ofCommit(key, applied.results());
-        } else if (fate instanceof Fate.Never) {
+        } else if (fate instanceof CommitFate.Never) {
             return TransactionReply.of(
                     Status.GONE,
                     lastTerm == TransactionFates.ANY_TERM
@@ -190,14 +192,14 @@ public final class ClientTransaction {
     }
 
     private long remaining(long end) {
-        return Math.max(0, end - around.time().nanoTime());
+        return Math.max(0, end - environment.time().nanoTime());
     }
 
     /** Rolls the transaction back at once, unless it is over, and stops its statement. May be called by any thread. */
     public void close() {
         Integer where = host;
         if (where != null) {
-            around.send(
+            environment.send(
                     where,
                     new TransactionRequest(name, 0, Kind.CLOSE, Command.Write.EMPTY, CLOSE_TIMEOUT, Duration.ZERO));
         }
@@ -207,12 +209,12 @@ public final class ClientTransaction {
     private TransactionReply run(Command.Write command, Deadline deadline, Duration work) {
         long end = deadline.nanoTime();
         while (true) {
-            Integer leader = sequence == 0 ? around.leader() : host;
+            Integer leader = sequence == 0 ? environment.leader() : host;
             if (leader != null) {
                 host = leader;
                 try {
                     Duration timeout = Duration.ofNanos(remaining(end));
-                    TransactionReply reply = around.ask(
+                    TransactionReply reply = environment.ask(
                             leader,
                             new TransactionRequest(name, sequence + 1, Kind.RUN, command, timeout, work),
                             timeout.plus(work).plusMillis(Deadline.GRACE_MILLIS),
@@ -226,7 +228,7 @@ public final class ClientTransaction {
                     if (sequence == 0) {
                         close(); // it may have begun there, and would hold others up
                     }
-                    boolean changed = !leader.equals(around.leader());
+                    boolean changed = !leader.equals(environment.leader());
                     if (sequence > 0 && (changed || remaining(end) == 0)) {
                         return TransactionReply.of(Status.GONE, changed ? "the leader changed" : NO_ANSWER);
                     }
@@ -240,7 +242,7 @@ public final class ClientTransaction {
                             + " try again, or at another node.");
                 }
             }
-            around.time().pause(RETRY_NANOS);
+            environment.time().pause(RETRY_NANOS);
         }
     }
 }

@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 final class LiveTransaction {
 
     /** Thrown when the transaction is over and rolled back. The message says why. */
-    static final class Over extends Exception {
-        Over(String why) {
+    static final class TransactionEndedException extends Exception {
+        TransactionEndedException(String why) {
             super(why, null, false, false);
         }
     }
@@ -90,7 +90,7 @@ final class LiveTransaction {
     }
 
     /** Begins the SQLite transaction, if it has not begun. The first statement that follows takes the snapshot. */
-    void begin() throws SQLException, TransactionLost, Over {
+    void begin() throws SQLException, TransactionLost, TransactionEndedException {
         if (!begun) {
             run(() -> {
                 connection = connection.current();
@@ -108,13 +108,13 @@ final class LiveTransaction {
      * @return null on success, otherwise the failure: the snapshot is stale, or the database stayed busy
      */
     StatementResult.@Nullable Failed startWriting(WriteLock<List<StatementResult>> granted, Deadline deadline)
-            throws SQLException, TransactionLost, Over {
+            throws SQLException, TransactionLost, TransactionEndedException {
         if (!gate.enter(deadline.remaining())) {
             return new StatementResult.Failed(SqlErrors.BUSY, "busy: the database was in use until the deadline");
         }
         try {
             run(() -> {
-                if (connection.upgrade()) {
+                if (connection.takeWriteLock()) {
                     base = connection.lastSqlIndex();
                     lock = granted;
                 }
@@ -135,16 +135,16 @@ final class LiveTransaction {
 
     /** The results of an earlier write with that key, null if there was none. */
     @Nullable
-    List<StatementResult> known(IdempotencyKey key) throws SQLException, TransactionLost, Over {
+    List<StatementResult> known(IdempotencyKey key) throws SQLException, TransactionLost, TransactionEndedException {
         return run(() -> Optional.ofNullable(connection.known(key))).orElse(null);
     }
 
-    StatementResult read(Statement statement) throws SQLException, TransactionLost, Over {
+    StatementResult read(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
         return run(() -> {
-            boolean worn = connection.isWorn();
+            boolean worn = connection.needsReopen();
             RecordedStatement now = now(statement);
             StatementResult result = connection.read(now);
-            if (!worn && connection.isWorn()) {
+            if (!worn && connection.needsReopen()) {
                 record(new RecordedStatement(likeOf(statement), now.moment()));
             }
             return result;
@@ -172,7 +172,7 @@ final class LiveTransaction {
     }
 
     /** Runs and records a write, a setting or a savepoint statement. */
-    StatementResult write(Statement statement) throws SQLException, TransactionLost, Over {
+    StatementResult write(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
         return run(() -> {
             String complaint = connection.complaint(statement.sql());
             if (complaint != null) {
@@ -205,7 +205,7 @@ final class LiveTransaction {
     }
 
     /** Rolls the connection back, and returns the encoded command for the log. */
-    InputStream finish(IdempotencyKey key) throws SQLException, TransactionLost, Over {
+    InputStream finish(IdempotencyKey key) throws SQLException, TransactionLost, TransactionEndedException {
         return guarded(() -> {
             endReason = "the leader failed while it prepared the COMMIT"; // reported only if it does
             undo();
@@ -260,7 +260,7 @@ final class LiveTransaction {
         T run() throws SQLException, TransactionLost;
     }
 
-    private <T> T run(Action<T> action) throws SQLException, TransactionLost, Over {
+    private <T> T run(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
         try {
             return guarded(action);
         } finally {
@@ -268,12 +268,12 @@ final class LiveTransaction {
         }
     }
 
-    private <T> T guarded(Action<T> action) throws SQLException, TransactionLost, Over {
+    private <T> T guarded(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
         guard.lock();
         try {
             if (endReason != null) {
                 undo();
-                throw new Over(endReason);
+                throw new TransactionEndedException(endReason);
             }
             return action.run();
         } finally {

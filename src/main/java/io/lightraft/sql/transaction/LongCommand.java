@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class LongCommand {
 
-    private static final int PARTS_UNDER_WAY = 4;
+    private static final int MAX_PARTS_IN_FLIGHT = 4;
     private static final long POLL_MILLIS = 100;
 
     private LongCommand() {}
@@ -59,7 +59,7 @@ public final class LongCommand {
         try {
             while (part.length > 0) {
                 underWay.add(log.append(CommandCodec.encode(new Command.Part(id, count++, part)), false));
-                if (underWay.size() == PARTS_UNDER_WAY) {
+                if (underWay.size() == MAX_PARTS_IN_FLIGHT) {
                     await(underWay.remove(), log, deadline);
                 }
                 part = following;

@@ -122,7 +122,7 @@ final class ServedTransaction {
                 }
             }
             return reply(Status.OPEN, "", results);
-        } catch (LiveTransaction.Over over) {
+        } catch (LiveTransaction.TransactionEndedException over) {
             if (tookTooLong) { // a retry would time out too
                 results.add(new StatementResult.Failed(SqlErrors.TIMED_OUT, String.valueOf(over.getMessage())));
                 return reply(Status.ENDED, "", results);
@@ -157,7 +157,7 @@ final class ServedTransaction {
 
     /** @param kept whether the log keeps the results of statements that only read as well */
     private StatementResult runStatement(Statement statement, boolean kept, Deadline deadline)
-            throws SQLException, TransactionLost, LiveTransaction.Over {
+            throws SQLException, TransactionLost, LiveTransaction.TransactionEndedException {
         SqlText text = SqlText.parse(statement.sql());
         return switch (text.kind()) {
             case NOTHING -> StatementResult.NOTHING;
@@ -184,13 +184,13 @@ final class ServedTransaction {
     }
 
     private StatementResult write(Statement statement, Deadline deadline)
-            throws SQLException, TransactionLost, LiveTransaction.Over {
+            throws SQLException, TransactionLost, LiveTransaction.TransactionEndedException {
         StatementResult failure = prepareToWrite(deadline);
         return failure != null ? failure : live.write(statement);
     }
 
     private StatementResult.@Nullable Failed prepareToWrite(Deadline deadline)
-            throws SQLException, TransactionLost, LiveTransaction.Over {
+            throws SQLException, TransactionLost, LiveTransaction.TransactionEndedException {
         if (live.lock() != null) {
             return null;
         }
@@ -215,7 +215,8 @@ final class ServedTransaction {
     }
 
     /** Waits so that the first statement sees everything committed before it arrived, then begins the transaction. */
-    private void awaitFreshness(Deadline deadline) throws SQLException, TransactionLost, LiveTransaction.Over {
+    private void awaitFreshness(Deadline deadline)
+            throws SQLException, TransactionLost, LiveTransaction.TransactionEndedException {
         if (!fresh) {
             waiting = true;
             try {
@@ -290,7 +291,7 @@ final class ServedTransaction {
                             failure == null ? TransactionReply.ofCommit(key, results) : afterFailure(failure)));
         } catch (ReplicaException e) {
             told.complete(afterFailure(e));
-        } catch (LiveTransaction.Over over) {
+        } catch (LiveTransaction.TransactionEndedException over) {
             told.complete(reply(Status.GONE, String.valueOf(over.getMessage()), List.of()));
         } catch (SQLException | TransactionLost | RuntimeException | Error e) {
             LOG.error("A transaction could not be committed", e);

@@ -35,7 +35,7 @@ public final class TransactionClient implements TransactionEnvironment {
     private static final long POLL_MILLIS = 100;
     /**
      * How far back keys must be remembered to prove that a COMMIT never happened. It is more than the five minutes in
-     * which clients ask, as the log's clock may lag. It is less than {@link IdempotencyStore#SHORT_LIFE_MILLIS}, as
+     * which clients ask, as the log's clock may lag. It is less than {@link IdempotencyStore#SHORT_LIFETIME_MILLIS}, as
      * older keys are forgotten.
      */
     private static final int SETTLED_MINUTES = 8;

@@ -7,8 +7,8 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.ClusterLimits;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.file.WriteGate;
-import io.lightraft.sql.file.Writer;
 import io.lightraft.sql.state.CommandExecutor;
 import io.lightraft.sql.state.ShadowTables;
 import io.lightraft.sql.state.SqliteStateMachine;
@@ -26,7 +26,7 @@ final class TransactionConnection {
     private static final String UPGRADE = "UPDATE main._lightraft_state SET id = id WHERE 0";
 
     private final SqliteStateMachine machine;
-    private final Writer writer;
+    private final WriteConnection writer;
     private final CommandExecutor executor;
     private final ClusterLimits limits;
     private final WriteGate gate;
@@ -43,7 +43,7 @@ final class TransactionConnection {
         gate = machine.writeGate();
         limits = machine.limits();
         generation = gate.generation();
-        writer = new Writer(machine.file(), limits);
+        writer = new WriteConnection(machine.file(), limits);
         try {
             executor = new CommandExecutor(writer);
         } catch (SQLException e) {
@@ -76,7 +76,7 @@ final class TransactionConnection {
     }
 
     /** Takes SQLite's write lock. Returns false if the snapshot is stale. */
-    boolean upgrade() throws SQLException {
+    boolean takeWriteLock() throws SQLException {
         if (generation != gate.generation()) {
             return false; // the generation changed between the check in current() and the snapshot
         }
@@ -119,8 +119,8 @@ final class TransactionConnection {
     }
 
     /** Whether this connection plans statements differently from a fresh one. */
-    boolean isWorn() {
-        return writer.isWorn();
+    boolean needsReopen() {
+        return writer.needsReopen();
     }
 
     /** Interrupts the running statement, if any. May be called by any thread. */
@@ -148,7 +148,7 @@ final class TransactionConnection {
 
     /** Whether the connection must not be reused: it was interrupted, or no longer behaves like the writer's. */
     boolean isOutdated() {
-        return broken || writer.isWorn() || generation != gate.generation();
+        return broken || writer.needsReopen() || generation != gate.generation();
     }
 
     void close() {

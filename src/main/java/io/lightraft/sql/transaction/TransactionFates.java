@@ -8,19 +8,19 @@ import java.util.List;
 public interface TransactionFates {
 
     /** What the state says of a COMMIT. */
-    sealed interface Fate {
+    sealed interface CommitFate {
 
         /** The COMMIT was applied, with these results. */
-        record Applied(List<StatementResult> results) implements Fate {}
+        record Applied(List<StatementResult> results) implements CommitFate {}
 
         /** The COMMIT is not in the log, and never will be. */
-        record Never() implements Fate {}
+        record Never() implements CommitFate {}
 
         /** The COMMIT is not applied here yet, or this node could not check. */
-        record Open() implements Fate {}
+        record Undecided() implements CommitFate {}
 
         /** The COMMIT may have been applied, but the state doesn't remember that far back. */
-        record Forgotten() implements Fate {}
+        record Forgotten() implements CommitFate {}
     }
 
     /**
@@ -39,7 +39,7 @@ public interface TransactionFates {
      *     entry of a later term is applied here, the COMMIT either is in the state or never will be
      * @param sinceMillis what {@link #clockMillis} returned before the COMMIT left this node
      */
-    Fate of(IdempotencyKey key, long term, long sinceMillis);
+    CommitFate of(IdempotencyKey key, long term, long sinceMillis);
 
     /** Whether a key stored at that time of the log's clock, or later, would still be known. False if unsure. */
     boolean remembersSince(IdempotencyKey key, long sinceMillis);

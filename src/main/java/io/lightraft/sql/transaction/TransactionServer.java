@@ -41,7 +41,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TransactionServer.class);
 
     private static final int MAX_OPEN = 256;
-    private static final int KEPT_CONNECTIONS = 4;
+    private static final int MAX_IDLE_CONNECTIONS = 4;
     private static final long POLL_MILLIS = 50;
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
@@ -49,7 +49,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      * How long the outcome of a COMMIT is kept for repeated requests. Later, the session's node finds it in its own
      * state.
      */
-    private static final Duration MEMORY = Duration.ofSeconds(60);
+    private static final Duration OUTCOME_LIFETIME = Duration.ofSeconds(60);
 
     private final Replicator<List<StatementResult>> replicator;
     private final SqliteStateMachine machine;
@@ -187,7 +187,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private synchronized void takeBack(TransactionConnection connection) {
         lent--;
         notifyAll();
-        if (closedFor != null || connection.isOutdated() || idle.size() >= KEPT_CONNECTIONS) {
+        if (closedFor != null || connection.isOutdated() || idle.size() >= MAX_IDLE_CONNECTIONS) {
             connection.close();
         } else {
             idle.addFirst(connection);
@@ -214,7 +214,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             } catch (RuntimeException e) { // the next check must still run
                 log.error("a transaction could not be ended", e);
             }
-            if (served.isForgettable(now, MEMORY)) {
+            if (served.isForgettable(now, OUTCOME_LIFETIME)) {
                 open.remove(name);
             }
         });

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class OtherClusters {
 
     /** How long a call is remembered. A running node calls again much sooner. */
-    private static final long MEMORY_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long CALL_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final LongSupplier nanoTime;
     private final Map<Long, Long> lastCalls = new ConcurrentSkipListMap<>();
@@ -30,14 +30,14 @@ public final class OtherClusters {
     }
 
     /** Notes that the node with this raft id has called, and has this cluster's data or no data. */
-    public void joined(long node) {
+    public void calledFromOwnCluster(long node) {
         lastCalls.remove(node);
     }
 
     /** The warning for operators; null when there is none. */
     public @Nullable String alarm() {
         long now = nanoTime.getAsLong();
-        lastCalls.values().removeIf(last -> now - last > MEMORY_NANOS);
+        lastCalls.values().removeIf(last -> now - last > CALL_LIFETIME_NANOS);
         return lastCalls.isEmpty()
                 ? null
                 : RaftIds.names(lastCalls.keySet())

@@ -49,7 +49,7 @@ public final class PeerRefusedException extends Exception {
     }
 
     /** Refuses a stream that was delayed on its way, while its sender has opened another. */
-    public static PeerRefusedException late() {
+    public static PeerRefusedException staleStream() {
         return new PeerRefusedException(409, "there has been a newer stream of this lane", true, 0);
     }
 

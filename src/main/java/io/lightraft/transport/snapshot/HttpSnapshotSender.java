@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpSnapshotSender implements SnapshotSender {
 
-    private static final int KEPT_CONNECTIONS = 4;
+    private static final int MAX_IDLE_CONNECTIONS = 4;
     private static final int MAX_REASON_BYTES = 500;
     private static final int PART_BYTES = 1 << 20;
-    private static final long BYTES_PER_SECOND = 128L << 20;
+    private static final long MAX_BYTES_PER_SECOND = 128L << 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /**
@@ -65,7 +65,7 @@ public final class HttpSnapshotSender implements SnapshotSender {
         this.config = config;
         this.codec = codec;
         this.client = client.newBuilder()
-                .connectionPool(new ConnectionPool(KEPT_CONNECTIONS, 10, TimeUnit.SECONDS))
+                .connectionPool(new ConnectionPool(MAX_IDLE_CONNECTIONS, 10, TimeUnit.SECONDS))
                 .readTimeout(TIMEOUT)
                 .writeTimeout(TIMEOUT)
                 .connectTimeout(TIMEOUT)
@@ -136,7 +136,7 @@ public final class HttpSnapshotSender implements SnapshotSender {
     }
 
     private static void keepPace(long startNanos, long sentBytes) throws InterruptedIOException {
-        long dueNanos = startNanos + TimeUnit.SECONDS.toNanos(1) * sentBytes / BYTES_PER_SECOND;
+        long dueNanos = startNanos + TimeUnit.SECONDS.toNanos(1) * sentBytes / MAX_BYTES_PER_SECOND;
         try {
             TimeUnit.NANOSECONDS.sleep(dueNanos - System.nanoTime());
         } catch (InterruptedException e) {

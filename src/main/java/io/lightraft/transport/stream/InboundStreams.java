@@ -63,7 +63,7 @@ public final class InboundStreams {
             senders.put(head.from(), sender);
         }
         if (head.epoch() <= sender.lastEpochs.getOrDefault(head.lane(), Long.MIN_VALUE)) {
-            throw PeerRefusedException.late();
+            throw PeerRefusedException.staleStream();
         }
         sender.lastEpochs.put(head.lane(), head.epoch());
         InboundStream older = sender.live.put(head.lane(), stream);

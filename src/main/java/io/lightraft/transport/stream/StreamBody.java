@@ -23,7 +23,7 @@ final class StreamBody extends RequestBody {
     /** Lines are gathered up to this size before they go to the socket, even if more are waiting. */
     private static final int BATCH_BYTES = 64 << 10;
 
-    private static final int MAX_SILENCE_MILLIS = 60_000;
+    private static final int IDLE_TIMEOUT_MILLIS = 60_000;
 
     private final TransportConfig config;
     private final FrameCodec codec;
@@ -148,7 +148,7 @@ final class StreamBody extends RequestBody {
         }
         long silentMillis = (now - (heard ? heardAt : acceptedAt)) / 1_000_000;
         if (silentMillis > silenceMillis) {
-            silenceMillis = Math.min(MAX_SILENCE_MILLIS, silenceMillis * 2);
+            silenceMillis = Math.min(IDLE_TIMEOUT_MILLIS, silenceMillis * 2);
             throw new IOException("nothing heard from it for " + silentMillis + " ms");
         }
     }

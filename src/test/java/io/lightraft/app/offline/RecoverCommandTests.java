@@ -49,7 +49,7 @@ class RecoverCommandTests {
         Files.writeString(directory.resolve("lightraft.toml"), toml);
         cluster = ConfigFile.load(directory.resolve("lightraft.toml"));
         try (SqliteStateMachine state = state()) {
-            state.bootstrap(new StateMachine.AppliedEntry(1, 1, THREE));
+            state.bootstrap(new StateMachine.AppliedPosition(1, 1, THREE));
         }
         try (DurableLog log = log()) {
             log.installSnapshot(new SnapshotMetadata(THREE, 1, 1));
@@ -89,7 +89,7 @@ class RecoverCommandTests {
         try (DurableLog log = log();
                 SqliteStateMachine state = state()) {
             assertThat(state.applied())
-                    .isEqualTo(new StateMachine.AppliedEntry(
+                    .isEqualTo(new StateMachine.AppliedPosition(
                             LAST + 1,
                             1_000_007,
                             ConfState.ofVoters(List.of(2L)),

@@ -3,7 +3,7 @@ package io.lightraft.backup.save;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.backup.archive.BackupOrigin;
-import io.lightraft.backup.save.CopySchedule.Newest;
+import io.lightraft.backup.save.CopySchedule.NewestCopy;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ class CopyScheduleTests {
 
     @BeforeEach
     void oneIsThere() {
-        schedule.branchIs(new Newest(100, NOW, HERE), NOW, NOW);
+        schedule.resetForBranch(new NewestCopy(100, NOW, HERE), NOW, NOW);
     }
 
     private @Nullable String reason(Instant now, long savedIndex) {
@@ -33,7 +33,7 @@ class CopyScheduleTests {
     @Test
     void aBranchWithoutACopyGetsOne() {
         assertThat(reason(NOW, 100)).isNull();
-        schedule.branchIs(null, null, NOW);
+        schedule.resetForBranch(null, null, NOW);
         assertThat(reason(NOW, 100)).contains("none yet");
     }
 
@@ -54,18 +54,18 @@ class CopyScheduleTests {
     void aLoadAnotherReleaseAndAnOperatorWantOneAtOnce() {
         assertThat(reason(NOW, 101, 100)).isNull();
         assertThat(reason(NOW, 101, 101)).contains("loaded");
-        schedule.branchIs(new Newest(100, NOW, new BackupOrigin("test", "a", "2.0", "3.54")), NOW, NOW);
+        schedule.resetForBranch(new NewestCopy(100, NOW, new BackupOrigin("test", "a", "2.0", "3.54")), NOW, NOW);
         assertThat(reason(NOW, 100)).contains("another release");
-        schedule.made(new Newest(100, NOW, HERE));
+        schedule.recordCopy(new NewestCopy(100, NOW, HERE));
         schedule.ask();
         assertThat(reason(NOW, 100)).contains("asked");
-        schedule.made(new Newest(100, NOW, HERE));
+        schedule.recordCopy(new NewestCopy(100, NOW, HERE));
         assertThat(reason(NOW, 100)).isNull();
     }
 
     @Test
     void whatFailsIsTriedAgainWithGrowingPauses() {
-        schedule.branchIs(null, null, NOW);
+        schedule.resetForBranch(null, null, NOW);
         schedule.failed(NOW);
         assertThat(reason(NOW.plusSeconds(59), 100)).isNull();
         assertThat(reason(NOW.plusSeconds(60), 100)).isNotNull();
@@ -80,7 +80,7 @@ class CopyScheduleTests {
     @Test
     void aProofThatFailedIsTriedAgainBeforeTheNextCopy() {
         assertThat(schedule.wantsProof(NOW.plus(Duration.ofDays(1)))).isFalse();
-        schedule.made(new Newest(200, NOW, HERE));
+        schedule.recordCopy(new NewestCopy(200, NOW, HERE));
         assertThat(schedule.notProven(NOW)).isEqualTo(NOW.plus(Duration.ofMinutes(10)));
         assertThat(schedule.wantsProof(NOW.plus(Duration.ofMinutes(9)))).isFalse();
         assertThat(schedule.wantsProof(NOW.plus(Duration.ofMinutes(10)))).isTrue();
@@ -94,7 +94,7 @@ class CopyScheduleTests {
 
     @Test
     void theNextLeaderProvesWhatIsNot() {
-        schedule.branchIs(new Newest(100, NOW, HERE), null, NOW);
+        schedule.resetForBranch(new NewestCopy(100, NOW, HERE), null, NOW);
         assertThat(schedule.wantsProof(NOW)).as("another may be at it").isFalse();
         assertThat(schedule.wantsProof(NOW.plus(Duration.ofMinutes(10)))).isTrue();
     }

@@ -79,7 +79,7 @@ class LogSaverTests {
         assertThat(second.progress().branch().id())
                 .isEqualTo(first.progress().branch().id());
         assertThat(second.progress().warning()).isNull();
-        assertThat(onlyBranch().reachesFrom(3)).isEqualTo(cluster.appliedIndex());
+        assertThat(onlyBranch().lastContiguousIndex(3)).isEqualTo(cluster.appliedIndex());
     }
 
     /** Index, term and length are the same; the rows are not. */
@@ -266,9 +266,9 @@ class LogSaverTests {
         LogSaver next = cluster.saver();
         next.save();
 
-        assertThat(next.progress().branch().folder().before())
+        assertThat(next.progress().branch().folder().parentId())
                 .isEqualTo(before.progress().branch().id());
-        assertThat(onlyBranch().reachesFrom(3)).isEqualTo(last);
+        assertThat(onlyBranch().lastContiguousIndex(3)).isEqualTo(last);
         assertThat(next.progress().warning()).isNull();
     }
 
@@ -285,7 +285,7 @@ class LogSaverTests {
             ofClone.save();
             clone.write("INSERT INTO t VALUES('of the clone')");
             ofClone.save();
-            assertThat(saver.hasCompany(Archive.read(cluster.place))).isTrue();
+            assertThat(saver.isCloneSaving(Archive.read(cluster.place))).isTrue();
 
             saver.beginElsewhere();
             cluster.now = clone.now.plusSeconds(1);
@@ -295,8 +295,8 @@ class LogSaverTests {
             saver.save();
 
             assertThat(saver.progress().warning()).contains("another cluster saves to the same place");
-            assertThat(saver.progress().branch().folder().before()).isEqualTo(folder);
-            assertThat(saver.hasCompany(Archive.read(cluster.place))).isFalse();
+            assertThat(saver.progress().branch().folder().parentId()).isEqualTo(folder);
+            assertThat(saver.isCloneSaving(Archive.read(cluster.place))).isFalse();
         }
     }
 

@@ -76,7 +76,7 @@ class RetentionTests {
                         .filter(copy -> copy.index() <= index)
                         .reduce((earlier, later) -> later)
                         .orElseThrow(() -> new AssertionError("no copy before " + index + ", seed " + seed));
-                assertThat(kept.reachesFrom(start.index() + 1))
+                assertThat(kept.lastContiguousIndex(start.index() + 1))
                         .as("seed %d, index %d", seed, index)
                         .isEqualTo(hours);
             }

@@ -8,7 +8,7 @@ import io.lightraft.backup.place.api.Place;
 import io.lightraft.backup.place.api.PlaceSettings;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
-import io.lightraft.node.api.state.StateMachine.AppliedEntry;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.log.LogStorage.CompactedException;
@@ -78,7 +78,7 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
         this.backup = backup;
         place = Places.open(new PlaceSettings(Files.createDirectories(backup).toString(), null, null, null));
         state = SqliteStateMachine.open(directory.resolve(name + ".sqlite"), ClusterLimits.DEFAULT);
-        state.bootstrap(new AppliedEntry(1, 1, ConfState.ofVoters(List.of(1L))));
+        state.bootstrap(new AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L))));
     }
 
     /** One that has a copy of its disks, and goes on by itself. */

@@ -168,7 +168,8 @@ class SavingLeaderTests {
 
         assertThat(leader.state().failure()).isNull();
         assertThat(saving()).isEqualTo(before);
-        assertThat(branch(before).reachesFrom(branch(before).copies().get(0).index() + 1))
+        assertThat(branch(before)
+                        .lastContiguousIndex(branch(before).copies().get(0).index() + 1))
                 .isEqualTo(cluster.appliedIndex());
     }
 

@@ -61,11 +61,11 @@ class MembersTests {
 
     @Test
     void tellsWhereANodeIsSoughtThatHasMovedUnlessTheClusterKnows() {
-        assertThat(members.soughtElsewhere(2))
+        assertThat(members.describeAddressMismatch(2))
                 .startsWith("lightraft.toml has node 1 at toml:21, and the cluster had it at state:21.");
-        assertThat(members.soughtElsewhere(6)).as("no member").isNull();
+        assertThat(members.describeAddressMismatch(6)).as("no member").isNull();
         members.changed(change(Kind.UPDATE, at(1, "toml")), voters(1L, 2L));
-        assertThat(members.soughtElsewhere(2)).isNull();
+        assertThat(members.describeAddressMismatch(2)).isNull();
     }
 
     @Test
@@ -116,12 +116,12 @@ class MembersTests {
 
     @Test
     void aMemberThatCannotBeReachedIsLookedForWhereTheFileSaysAndBack() {
-        members.lookElsewhere(id -> id == 1);
+        members.switchUnreachableAddresses(id -> id == 1);
         assertThat(members.peers()).containsEntry(1L, "state:20").containsEntry(2L, "toml:21");
-        members.lookElsewhere(id -> id == 1);
+        members.switchUnreachableAddresses(id -> id == 1);
         assertThat(members.peers()).containsEntry(2L, "state:21");
-        members.lookElsewhere(id -> id == 1);
-        members.lookElsewhere(id -> true);
+        members.switchUnreachableAddresses(id -> id == 1);
+        members.switchUnreachableAddresses(id -> true);
         assertThat(members.peers()).as("found there").containsEntry(2L, "toml:21");
         members.changed(change(Kind.UPDATE, at(1, "moved")), voters(1L, 2L));
         assertThat(members.peers()).containsEntry(2L, "moved:21");

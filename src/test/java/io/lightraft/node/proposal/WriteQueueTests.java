@@ -74,7 +74,7 @@ class WriteQueueTests {
         queue.release(lock);
         assertThat(granted).isNotDone();
         assertThat(log).containsExactly("a");
-        queue.lose();
+        queue.onLeaderChanged();
         assertThat(lock.isOver()).isTrue();
     }
 
@@ -210,7 +210,7 @@ class WriteQueueTests {
         CompletableFuture<WriteLock<String>> waiting = new CompletableFuture<>();
         request(waiting);
         send(SOURCE, 1, "a");
-        queue.lose();
+        queue.onLeaderChanged();
         assertThat(lock.isOver()).isTrue();
         assertThat(waiting).isCompletedExceptionally();
         assertThat(log).isEmpty();

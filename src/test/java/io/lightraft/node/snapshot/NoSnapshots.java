@@ -24,17 +24,17 @@ public final class NoSnapshots implements StateFile {
     }
 
     @Override
-    public StateMachine.AppliedEntry copyTo(Path target) throws IOException {
+    public StateMachine.AppliedPosition copyTo(Path target) throws IOException {
         throw new IOException("this state has no file");
     }
 
     @Override
-    public StateMachine.AppliedEntry inspect(Path copy) throws IOException {
+    public StateMachine.AppliedPosition inspect(Path copy) throws IOException {
         throw new IOException("this state has no file");
     }
 
     @Override
-    public StateMachine.AppliedEntry replaceWith(Path copy) throws IOException {
+    public StateMachine.AppliedPosition replaceWith(Path copy) throws IOException {
         throw new IOException("this state has no file");
     }
 

@@ -61,7 +61,7 @@ class SnapshotInstallerTests {
             apply(leader, 1, SNAPSHOT.index(), SNAPSHOT.term(), NEW_MEMBERS);
             snapshot = directory.resolve("snapshot");
             assertThat(leader.copyTo(snapshot))
-                    .isEqualTo(new StateMachine.AppliedEntry(SNAPSHOT.index(), SNAPSHOT.term(), NEW_MEMBERS));
+                    .isEqualTo(new StateMachine.AppliedPosition(SNAPSHOT.index(), SNAPSHOT.term(), NEW_MEMBERS));
         }
         try (SqliteStateMachine follower = state("follower");
                 DurableLog log = log()) {
@@ -86,20 +86,20 @@ class SnapshotInstallerTests {
         try (SqliteStateMachine state = state("follower");
                 DurableLog log = log()) {
             SnapshotInstaller.offline(reopened, log, state, state).recover();
-            StateMachine.AppliedEntry applied = state.applied();
+            StateMachine.AppliedPosition applied = state.applied();
             if (last == Step.RECEIVED) {
-                assertThat(applied).isEqualTo(new StateMachine.AppliedEntry(OLD_INDEX, 2, OLD_MEMBERS));
+                assertThat(applied).isEqualTo(new StateMachine.AppliedPosition(OLD_INDEX, 2, OLD_MEMBERS));
                 assertThat(log.lastIndex()).isEqualTo(9);
             } else {
                 assertThat(applied)
-                        .isEqualTo(new StateMachine.AppliedEntry(SNAPSHOT.index(), SNAPSHOT.term(), NEW_MEMBERS));
+                        .isEqualTo(new StateMachine.AppliedPosition(SNAPSHOT.index(), SNAPSHOT.term(), NEW_MEMBERS));
                 assertThat(log.firstIndex()).isEqualTo(SNAPSHOT.index() + 1);
                 assertThat(log.lastIndex()).isEqualTo(SNAPSHOT.index());
                 assertThat(log.term(SNAPSHOT.index())).isEqualTo(SNAPSHOT.term());
             }
             assertThat(log.initialHardState().vote()).isEqualTo(1);
             assertThat(reopened.marker()).isEmpty();
-            StateAheadOfLogException.check(applied, log);
+            StateLogMismatchException.check(applied, log);
         }
         // And once more: nothing of it is left to be done.
         try (SqliteStateMachine state = state("follower")) {

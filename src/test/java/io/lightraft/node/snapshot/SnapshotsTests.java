@@ -81,18 +81,18 @@ class SnapshotsTests {
     private final class SlowState implements StateFile {
 
         @Override
-        public StateMachine.AppliedEntry copyTo(Path target) throws IOException {
+        public StateMachine.AppliedPosition copyTo(Path target) throws IOException {
             duringCopy.run();
             return state.copyTo(target);
         }
 
         @Override
-        public StateMachine.AppliedEntry inspect(Path copy) throws IOException {
+        public StateMachine.AppliedPosition inspect(Path copy) throws IOException {
             return state.inspect(copy);
         }
 
         @Override
-        public StateMachine.AppliedEntry replaceWith(Path copy) throws IOException {
+        public StateMachine.AppliedPosition replaceWith(Path copy) throws IOException {
             return state.replaceWith(copy);
         }
 
@@ -105,7 +105,7 @@ class SnapshotsTests {
     @BeforeEach
     void open() throws IOException {
         state = SqliteStateMachine.open(directory.resolve("leader.sqlite"), ClusterLimits.DEFAULT);
-        state.bootstrap(new StateMachine.AppliedEntry(1, 1, MEMBERS));
+        state.bootstrap(new StateMachine.AppliedPosition(1, 1, MEMBERS));
         log = DurableLog.open(
                 directory.resolve("leader.raft"),
                 new LogIdentity("test", "0"),

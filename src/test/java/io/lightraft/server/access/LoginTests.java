@@ -39,7 +39,7 @@ class LoginTests {
         Users none = TestUsers.of(null);
         Login open = new Login(none);
         assertThat(open.isNeeded()).isFalse();
-        none.save("root", Role.ADMIN, "correct horse", TIMEOUT);
+        none.save("root", UserRole.ADMIN, "correct horse", TIMEOUT);
         assertThat(open.isNeeded()).isTrue();
         assertThat(login.isNeeded()).as("with a first user").isTrue();
     }
@@ -52,20 +52,20 @@ class LoginTests {
                     .isInstanceOf(UsersUnknownException.class)
                     .hasMessageContaining("this node has no data yet");
         }
-        assertThat(blank.byHeader(basic("admin", "first password"), HERE)).isEqualTo(new User("admin", Role.ADMIN));
+        assertThat(blank.byHeader(basic("admin", "first password"), HERE)).isEqualTo(new User("admin", UserRole.ADMIN));
         assertThat(blank.byHeader(basic("admin", "wrong"), HERE)).isNull();
     }
 
     @Test
     void aPasswordCountsUntilItIsChangedOrItsUserIsGone() {
-        users.save("ann", Role.READ, "pässword: with colon", TIMEOUT);
+        users.save("ann", UserRole.READ, "pässword: with colon", TIMEOUT);
         String old = basic("ann", "pässword: with colon");
-        assertThat(login.byHeader(old, HERE)).isEqualTo(new User("ann", Role.READ));
+        assertThat(login.byHeader(old, HERE)).isEqualTo(new User("ann", UserRole.READ));
         assertThat(login.byHeader(basic("ann", "another one"), HERE)).isNull();
 
-        users.save("ann", Role.WRITE, null, TIMEOUT);
-        assertThat(login.byHeader(old, HERE)).as("with the new role").isEqualTo(new User("ann", Role.WRITE));
-        users.save("ann", Role.WRITE, "changed since", TIMEOUT);
+        users.save("ann", UserRole.WRITE, null, TIMEOUT);
+        assertThat(login.byHeader(old, HERE)).as("with the new role").isEqualTo(new User("ann", UserRole.WRITE));
+        users.save("ann", UserRole.WRITE, "changed since", TIMEOUT);
         assertThat(login.byHeader(old, HERE)).isNull();
         users.remove("ann", TIMEOUT);
         assertThat(login.byHeader(basic("ann", "changed since"), HERE)).isNull();
@@ -74,19 +74,19 @@ class LoginTests {
     @Test
     void aUserHasTheLimitsThatWereSetLast() {
         String header = basic("ann", "correct horse");
-        users.save("ann", Role.READ, "correct horse", new Limits(100, 2), TIMEOUT);
+        users.save("ann", UserRole.READ, "correct horse", new Limits(100, 2), TIMEOUT);
         User before = login.byHeader(header, HERE);
         assertThat(before).extracting(User::limits).isEqualTo(limits(before, 100, 2));
 
-        users.save("ann", Role.READ, null, TIMEOUT);
+        users.save("ann", UserRole.READ, null, TIMEOUT);
         assertThat(login.byHeader(header, HERE)).isEqualTo(before);
-        users.save("ann", Role.READ, null, new Limits(null, 3), TIMEOUT);
+        users.save("ann", UserRole.READ, null, new Limits(null, 3), TIMEOUT);
         assertThat(login.byHeader(header, HERE))
                 .extracting(User::limits)
                 .as("running statements still count")
                 .isEqualTo(limits(before, 100, 3));
-        users.save("ann", Role.READ, null, new Limits(0, 0), TIMEOUT);
-        assertThat(login.byHeader(header, HERE)).isEqualTo(new User("ann", Role.READ));
+        users.save("ann", UserRole.READ, null, new Limits(0, 0), TIMEOUT);
+        assertThat(login.byHeader(header, HERE)).isEqualTo(new User("ann", UserRole.READ));
     }
 
     private static UserLimits limits(User user, int workMs, int statements) {
@@ -95,11 +95,11 @@ class LoginTests {
 
     @Test
     void aTokenIsItsUserUntilItExpiresOrIsRemoved() {
-        users.save("app", Role.WRITE, null, TIMEOUT);
+        users.save("app", UserRole.WRITE, null, TIMEOUT);
         String token = users.newToken("app", Duration.ofDays(1), TIMEOUT);
         String expired = users.newToken("app", Duration.ZERO, TIMEOUT);
 
-        assertThat(login.byHeader("bearer " + token, HERE)).isEqualTo(new User("app", Role.WRITE));
+        assertThat(login.byHeader("bearer " + token, HERE)).isEqualTo(new User("app", UserRole.WRITE));
         assertThat(login.byHeader("Bearer " + expired, HERE)).isNull();
         assertThat(login.byHeader("Bearer " + token + "x", HERE)).isNull();
 
@@ -109,14 +109,14 @@ class LoginTests {
 
     @Test
     void theFirstUserStandsInTheConfiguration() {
-        assertThat(login.byHeader(basic("admin", "first password"), HERE)).isEqualTo(new User("admin", Role.ADMIN));
+        assertThat(login.byHeader(basic("admin", "first password"), HERE)).isEqualTo(new User("admin", UserRole.ADMIN));
         assertThat(login.byHeader(basic("admin", "wrong password"), HERE)).isNull();
     }
 
     @Test
     void whoWantsToChangeTheFirstUserIsToldOfItsFile() {
         for (ThrowingCallable change : List.<ThrowingCallable>of(
-                () -> users.save("admin", Role.ADMIN, "another password", TIMEOUT),
+                () -> users.save("admin", UserRole.ADMIN, "another password", TIMEOUT),
                 () -> users.newToken("admin", Duration.ofDays(1), TIMEOUT),
                 () -> users.remove("admin", TIMEOUT))) {
             assertThatThrownBy(change)
@@ -124,7 +124,7 @@ class LoginTests {
                     .hasMessageContaining("adminPasswordFile");
         }
         Users others = TestUsers.of(null);
-        others.save("admin", Role.ADMIN, "correct horse", TIMEOUT);
+        others.save("admin", UserRole.ADMIN, "correct horse", TIMEOUT);
         assertThat(others.newToken("admin", Duration.ofDays(1), TIMEOUT))
                 .as("where no file has one")
                 .isNotEmpty();
@@ -132,7 +132,7 @@ class LoginTests {
 
     @Test
     void whatIsNoCredentialIsRefused() {
-        users.save("ann", Role.READ, "correct horse", TIMEOUT);
+        users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
         for (String header :
                 new String[] {"", " ", "Basic", "Basic ?", "Basic YQ==", "Bearer", "Digest x", "Bearer ."}) {
             assertThat(login.byHeader(header, "10.0.0." + header.length()))
@@ -143,8 +143,8 @@ class LoginTests {
 
     @Test
     void whoGuessesHasToWaitAndOthersDoNot() {
-        users.save("ann", Role.READ, "correct horse", TIMEOUT);
-        users.save("bob", Role.READ, "battery staple", TIMEOUT);
+        users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
+        users.save("bob", UserRole.READ, "battery staple", TIMEOUT);
         for (int i = 0; i < 5; i++) {
             assertThat(login.byHeader(basic("ann", "guess " + i), "192.0.2.1")).isNull();
         }
@@ -161,13 +161,13 @@ class LoginTests {
 
     @Test
     void aProgramWithAnOldPasswordOrTokenLocksNobodyElseOut() {
-        users.save("ann", Role.READ, "correct horse", TIMEOUT);
+        users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
         for (int i = 0; i < 20; i++) {
             assertThat(login.byHeader(basic("ann", "old password"), HERE)).isNull();
             assertThat(login.byHeader("Bearer old.token", HERE)).isNull();
         }
         assertThat(login.byHeader(basic("ann", "correct horse"), HERE)).isNotNull();
-        users.save("ann", Role.READ, "old password", TIMEOUT);
+        users.save("ann", UserRole.READ, "old password", TIMEOUT);
         assertThat(login.byHeader(basic("ann", "old password"), HERE))
                 .as("since it is right")
                 .isNotNull();
@@ -175,7 +175,7 @@ class LoginTests {
 
     @Test
     void aTokenIsTakenFromWhereOthersGuess() {
-        users.save("app", Role.WRITE, null, TIMEOUT);
+        users.save("app", UserRole.WRITE, null, TIMEOUT);
         String token = users.newToken("app", Duration.ofDays(1), TIMEOUT);
         for (int i = 0; i < 5; i++) {
             assertThat(login.byHeader("Bearer guess." + i, HERE)).isNull();
@@ -187,13 +187,13 @@ class LoginTests {
     @Test
     void thereIsAlwaysAnAdminWhoCanManageTheOthers() {
         Users some = TestUsers.of(null);
-        assertThatThrownBy(() -> some.save("ann", Role.READ, "battery staple", TIMEOUT))
+        assertThatThrownBy(() -> some.save("ann", UserRole.READ, "battery staple", TIMEOUT))
                 .isInstanceOf(ReplicaException.Rejected.class)
                 .hasMessageContaining("make another admin first");
-        some.save("root", Role.ADMIN, "correct horse", TIMEOUT);
-        some.save("ann", Role.READ, "battery staple", TIMEOUT);
+        some.save("root", UserRole.ADMIN, "correct horse", TIMEOUT);
+        some.save("ann", UserRole.READ, "battery staple", TIMEOUT);
         assertThatThrownBy(() -> some.remove("root", TIMEOUT)).isInstanceOf(ReplicaException.Rejected.class);
-        assertThatThrownBy(() -> some.save("root", Role.WRITE, null, TIMEOUT))
+        assertThatThrownBy(() -> some.save("root", UserRole.WRITE, null, TIMEOUT))
                 .isInstanceOf(ReplicaException.Rejected.class);
         some.remove("ann", TIMEOUT);
         some.remove("root", TIMEOUT);
@@ -202,8 +202,8 @@ class LoginTests {
 
     @Test
     void anUnknownNameTakesAsLongAsAWrongPassword() {
-        users.save("ann", Role.READ, "correct horse", TIMEOUT);
-        users.save("app", Role.READ, null, TIMEOUT);
+        users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
+        users.save("app", UserRole.READ, null, TIMEOUT);
         Map<String, Long> cpuNanos = new HashMap<>();
         // In turn, and the quickest of each: the first ones are not compiled yet.
         for (int round = 0; round < 4; round++) {
@@ -227,7 +227,7 @@ class LoginTests {
     @Test
     void aNameHasNothingInItThatCouldMeanSomethingElsewhere() {
         for (String name : new String[] {"", "ann\r\nbob", "ann bob", "ann/tokens", "ann:", "änn", "a".repeat(65)}) {
-            assertThatThrownBy(() -> users.save(name, Role.READ, "correct horse", TIMEOUT))
+            assertThatThrownBy(() -> users.save(name, UserRole.READ, "correct horse", TIMEOUT))
                     .as(name)
                     .isInstanceOf(ReplicaException.Rejected.class)
                     .hasMessageStartingWith("a name has 1 to 64 letters");
@@ -236,8 +236,8 @@ class LoginTests {
 
     @Test
     void manyRequestsWithOnePasswordCostOneHash() {
-        users.save("ann", Role.READ, "correct horse", TIMEOUT);
-        users.save("bob", Role.READ, "battery staple", TIMEOUT);
+        users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
+        users.save("bob", UserRole.READ, "battery staple", TIMEOUT);
         login.byHeader(basic("bob", "battery staple"), HERE); // also compiles it
         long start = System.nanoTime();
         login.byPassword("bob", "battery staple", HERE);
@@ -257,20 +257,20 @@ class LoginTests {
     /** Each takes 0.1 s and more, one after the other, on purpose. */
     @Test
     void nobodyIsCheckedAnewWhenSomebodyElseChanges() {
-        users.save("ann", Role.READ, "correct horse", TIMEOUT);
+        users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
         User ann = login.byHeader(basic("ann", "correct horse"), HERE);
         String token = "Bearer " + users.newToken("ann", TIMEOUT, TIMEOUT);
         User byToken = login.byHeader(token, HERE);
-        users.save("bob", Role.ADMIN, "another one", TIMEOUT);
+        users.save("bob", UserRole.ADMIN, "another one", TIMEOUT);
         users.newToken("bob", TIMEOUT, TIMEOUT);
         assertThat(ann).isNotNull();
         assertThat(login.byHeader(basic("ann", "correct horse"), HERE)).isSameAs(ann);
         assertThat(login.byHeader(token, HERE)).isSameAs(byToken);
-        users.save("ann", Role.WRITE, null, TIMEOUT);
+        users.save("ann", UserRole.WRITE, null, TIMEOUT);
         assertThat(login.byHeader(token, HERE))
                 .isNotSameAs(byToken)
                 .extracting(User::role)
-                .isEqualTo(Role.WRITE);
+                .isEqualTo(UserRole.WRITE);
     }
 
     /** A node that is behind hears of earlier changes with its own. */
@@ -292,13 +292,13 @@ class LoginTests {
                         },
                         "first password"))
                 .toList();
-        nodes.get(1).save("ann", Role.ADMIN, "it has leaked", TIMEOUT);
-        nodes.get(0).save("ann", Role.ADMIN, "a better one", TIMEOUT);
-        nodes.get(1).save("ann", Role.READ, null, TIMEOUT);
+        nodes.get(1).save("ann", UserRole.ADMIN, "it has leaked", TIMEOUT);
+        nodes.get(0).save("ann", UserRole.ADMIN, "a better one", TIMEOUT);
+        nodes.get(1).save("ann", UserRole.READ, null, TIMEOUT);
         Login there = new Login(nodes.get(1));
         assertThat(there.byHeader(basic("ann", "it has leaked"), HERE)).isNull();
         assertThat(there.byHeader(basic("ann", "a better one"), HERE))
                 .extracting(User::role)
-                .isEqualTo(Role.READ);
+                .isEqualTo(UserRole.READ);
     }
 }

@@ -27,12 +27,12 @@ class SessionTokensTests {
 
     @Test
     void aSessionIsItsUserForEightHours() {
-        users.save("ann", Role.READ, "correct horse", TIMEOUT);
-        SessionTokens.Session session = users.sessionTokens().begin("ann");
+        users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
+        SessionTokens.LoginSession session = users.sessionTokens().begin("ann");
         assertThat(session.expires())
                 .isBetween(
                         Instant.now().plusSeconds(8 * 3600 - 60), Instant.now().plusSeconds(8 * 3600));
-        assertThat(login.byHeader("Bearer " + session.token(), HERE)).isEqualTo(new User("ann", Role.READ));
+        assertThat(login.byHeader("Bearer " + session.token(), HERE)).isEqualTo(new User("ann", UserRole.READ));
 
         new SessionTokens(users, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)).begin("ann");
         assertThat(tokensOf("ann")).hasSize(2);
@@ -48,16 +48,16 @@ class SessionTokensTests {
 
     @Test
     void theFirstUserHasSessionsToo() {
-        assertThat(login.byHeader(begin("admin"), HERE)).isEqualTo(new User("admin", Role.ADMIN));
+        assertThat(login.byHeader(begin("admin"), HERE)).isEqualTo(new User("admin", UserRole.ADMIN));
     }
 
     @Test
     void aNewPasswordEndsThem() {
-        users.save("ann", Role.READ, "correct horse", TIMEOUT);
+        users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
         String session = begin("ann");
-        users.save("ann", Role.WRITE, null, TIMEOUT);
-        assertThat(login.byHeader(session, HERE)).as("with a new role").isEqualTo(new User("ann", Role.WRITE));
-        users.save("ann", Role.WRITE, "battery staple", TIMEOUT);
+        users.save("ann", UserRole.WRITE, null, TIMEOUT);
+        assertThat(login.byHeader(session, HERE)).as("with a new role").isEqualTo(new User("ann", UserRole.WRITE));
+        users.save("ann", UserRole.WRITE, "battery staple", TIMEOUT);
         assertThat(login.byHeader(session, HERE)).isNull();
     }
 
@@ -78,7 +78,7 @@ class SessionTokensTests {
 
     @Test
     void whoLogsInAgainAndAgainFillsNothing() {
-        users.save("ann", Role.READ, "correct horse", TIMEOUT);
+        users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
         String program = users.newToken("ann", Duration.ofDays(1), TIMEOUT);
         for (int i = 0; i < SessionTokens.MAX_PER_USER + 20; i++) {
             begin("ann");
@@ -100,7 +100,7 @@ class SessionTokensTests {
                 },
                 null);
         String session = "Bearer " + alone.sessionTokens().begin("ann").token();
-        assertThat(new Login(alone).byHeader(session, HERE)).isEqualTo(new User("ann", Role.ADMIN));
+        assertThat(new Login(alone).byHeader(session, HERE)).isEqualTo(new User("ann", UserRole.ADMIN));
         assertThat(new Login(alone).byHeader(session + "x", HERE)).isNull();
     }
 }

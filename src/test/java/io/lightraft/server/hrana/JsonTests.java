@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.lightraft.node.api.DaemonThreads;
-import io.lightraft.server.hrana.request.StreamRequests;
+import io.lightraft.server.hrana.request.HranaRequestBody;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -21,8 +21,8 @@ class JsonTests {
         AtomicReference<Throwable> refusal = new AtomicReference<>();
         // As those that take requests.
         Thread thread = new DaemonThreads(0, "http")
-                .newThread(() -> refusal.set(
-                        catchThrowable(() -> Json.read(body.getBytes(StandardCharsets.UTF_8), StreamRequests.class))));
+                .newThread(() -> refusal.set(catchThrowable(
+                        () -> Json.read(body.getBytes(StandardCharsets.UTF_8), HranaRequestBody.class))));
         thread.start();
         thread.join();
         assertThat(refusal.get())

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.TestUsers;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.server.console.ConsolePages;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ class ConsolePagesTests {
     @BeforeAll
     static void start() throws IOException {
         List<Route> routes = new ArrayList<>(new ConsolePages().routes());
-        routes.add(new Route("/", Role.READ, (request, response) -> response.setStatus(204)));
+        routes.add(new Route("/", UserRole.READ, (request, response) -> response.setStatus(204)));
         TestStatus status = new TestStatus();
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), status);
         Login login = new Login(TestUsers.of("first password"));

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.TestUsers;
+import io.lightraft.server.access.UserRole;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ class HttpListenerTests {
 
     @Test
     void servesSqlBeforeTheActuatorIsThereForWhichOthersWait() throws Exception {
-        List<Route> sql = List.of(new Route("/db/query*", Role.READ, NO_CONTENT));
+        List<Route> sql = List.of(new Route("/db/query*", UserRole.READ, NO_CONTENT));
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), new TestStatus());
         try (ClientWatch clients = new ClientWatch();
                 HttpListener listener = new HttpListener("127.0.0.1", 0, 0, guard, NOBODY, clients, sql, null)) {
@@ -69,7 +69,14 @@ class HttpListenerTests {
                 }
             };
             try (HttpListener listener = new HttpListener(
-                    "127.0.0.1", 0, 0, guard, NOBODY, clients, List.of(new Route("/slow", Role.READ, slow)), null)) {
+                    "127.0.0.1",
+                    0,
+                    0,
+                    guard,
+                    NOBODY,
+                    clients,
+                    List.of(new Route("/slow", UserRole.READ, slow)),
+                    null)) {
                 listener.start();
                 try (Socket client = new Socket(InetAddress.getLoopbackAddress(), listener.port())) {
                     client.getOutputStream()

@@ -8,9 +8,9 @@ import io.lightraft.server.NodeClient;
 import io.lightraft.server.OpenApiDocument;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.TestUsers;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.server.access.Users;
 import io.lightraft.server.access.Users.Limits;
 import io.lightraft.server.hrana.HranaApi;
@@ -46,7 +46,7 @@ class LoginGuardTests extends HttpApiTestBase {
 
     @BeforeAll
     static void start() throws IOException {
-        for (Role role : List.of(Role.METRICS, Role.READ, Role.WRITE)) {
+        for (UserRole role : List.of(UserRole.METRICS, UserRole.READ, UserRole.WRITE)) {
             users.save(role.toString(), role, PASSWORD, TIMEOUT);
         }
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), status);
@@ -94,15 +94,15 @@ class LoginGuardTests extends HttpApiTestBase {
 
     @Test
     void letsInWhoMayDoWhatAPathIsForAndNobodyElse() throws IOException {
-        assertThat(guarded).extracting(Route::role).contains(Role.values());
+        assertThat(guarded).extracting(Route::role).contains(UserRole.values());
         for (Route route : guarded) {
             String path = route.path().replace("*", "");
-            if (route.role() == Role.ANYBODY) {
+            if (route.role() == UserRole.ANYBODY) {
                 assertThat(status(path, "")).as(path).isNotIn(401, 403);
                 continue;
             }
             assertThat(status(path, "")).as("%s without a login", path).isEqualTo(401);
-            for (Role role : List.of(Role.METRICS, Role.READ, Role.WRITE, Role.ADMIN)) {
+            for (UserRole role : List.of(UserRole.METRICS, UserRole.READ, UserRole.WRITE, UserRole.ADMIN)) {
                 int status = status(path, basic(role.toString(), PASSWORD));
                 if (role.includes(route.role())) {
                     assertThat(status).as("%s as %s", path, role).isNotIn(401, 403);
@@ -117,8 +117,8 @@ class LoginGuardTests extends HttpApiTestBase {
     void theDocumentTellsWhoMayMakeEachCall() throws IOException {
         OpenApiDocument document = new OpenApiDocument(http.get("/openapi.yaml").body());
         for (OpenApiDocument.Operation operation : document.operations("/")) {
-            for (Role role : List.of(Role.METRICS, Role.READ, Role.WRITE, Role.ADMIN)) {
-                boolean may = role.includes(Role.valueOf(operation.role().toUpperCase(Locale.ROOT)));
+            for (UserRole role : List.of(UserRole.METRICS, UserRole.READ, UserRole.WRITE, UserRole.ADMIN)) {
+                boolean may = role.includes(UserRole.valueOf(operation.role().toUpperCase(Locale.ROOT)));
                 assertThat(status(operation.target(), basic(role.toString(), PASSWORD)) != 403)
                         .as("%s as %s", operation, role)
                         .isEqualTo(may);
@@ -195,7 +195,7 @@ class LoginGuardTests extends HttpApiTestBase {
 
     @Test
     void sqlThatIsLoadedRunsWithinTheLimitsOfItsUser() throws IOException {
-        users.save("slow", Role.WRITE, PASSWORD, new Limits(50, null), TIMEOUT);
+        users.save("slow", UserRole.WRITE, PASSWORD, new Limits(50, null), TIMEOUT);
         RawHttp own = new RawHttp(listener.port());
         String load = "POST /db/load HTTP/1.1";
         own.send(load, basic("admin", PASSWORD), "CREATE TABLE IF NOT EXISTS limited(a);");

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.TestUsers;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.tls.Authority;
 import io.lightraft.tls.Tls;
 import java.io.BufferedReader;
@@ -146,7 +146,7 @@ class RefusedRequestsTests {
         Login login = new Login(TestUsers.of("secret-of-admin"));
         ApiHandler write = new ApiHandler(Set.of("POST"), (request, query, response) -> {});
         HttpListener listener = new HttpListener(
-                "127.0.0.1", 0, 0, guard, login, clients, List.of(new Route("/write", Role.WRITE, write)), tls);
+                "127.0.0.1", 0, 0, guard, login, clients, List.of(new Route("/write", UserRole.WRITE, write)), tls);
         listener.start();
         return listener;
     }

@@ -174,7 +174,7 @@ final class SqliteEngine implements SqlEngine {
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         } catch (IOException e) {
-            clientGone = !(e instanceof ResultWriter.Enough);
+            clientGone = !(e instanceof ResultWriter.StopResultsException);
             throw e;
         }
     }

@@ -150,7 +150,7 @@ class HostileClientsTests extends ListenerTestSupport {
 
         @Override
         public void run(Session session, Statement statement, ReadOptions options, ResultSink sink) throws IOException {
-            session.runs(cancelled::countDown);
+            session.setCanceller(cancelled::countDown);
             try {
                 boolean interrupted = cancelled.await(options.timeout().toMillis(), TimeUnit.MILLISECONDS);
                 sink.failed(9, interrupted ? "interrupted" : "too long");

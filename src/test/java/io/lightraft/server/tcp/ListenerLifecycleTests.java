@@ -116,7 +116,7 @@ class ListenerLifecycleTests extends ListenerTestSupport {
             public void run(Session session, Statement statement, ReadOptions options, ResultSink sink)
                     throws IOException {
                 CompletableFuture<Void> cancelled = new CompletableFuture<>();
-                session.runs(() -> cancelled.complete(null));
+                session.setCanceller(() -> cancelled.complete(null));
                 started.countDown();
                 cancelled.join();
                 sink.failed(9, "interrupted");

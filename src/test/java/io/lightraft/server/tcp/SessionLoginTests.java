@@ -3,8 +3,8 @@ package io.lightraft.server.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.server.access.Login;
-import io.lightraft.server.access.Role;
 import io.lightraft.server.access.TestUsers;
+import io.lightraft.server.access.UserRole;
 import io.lightraft.server.access.Users;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,7 +34,7 @@ class SessionLoginTests extends ListenerTestSupport {
 
     @Test
     void aNameWithItsPasswordOrATokenOpensTheSession() throws IOException {
-        users.save("app", Role.WRITE, null, TIMEOUT);
+        users.save("app", UserRole.WRITE, null, TIMEOUT);
         String token = users.newToken("app", Duration.ofDays(1), TIMEOUT);
         for (String login : new String[] {".login admin correct horse", ".login " + token}) {
             try (NcClient client = dial()) {
@@ -47,10 +47,10 @@ class SessionLoginTests extends ListenerTestSupport {
 
     @Test
     void whatIsNoLongerRightEndsItsSession() throws IOException {
-        users.save("ann", Role.READ, "battery staple", TIMEOUT);
+        users.save("ann", UserRole.READ, "battery staple", TIMEOUT);
         String token = users.newToken("ann", Duration.ofDays(1), TIMEOUT);
         Runnable removeToken = () -> users.removeToken("ann", token.substring(0, token.indexOf('.')), TIMEOUT);
-        Runnable changePassword = () -> users.save("ann", Role.READ, "changed since", TIMEOUT);
+        Runnable changePassword = () -> users.save("ann", UserRole.READ, "changed since", TIMEOUT);
         Runnable removeUser = () -> users.remove("ann", TIMEOUT);
 
         assertEnds(".login " + token, removeToken);

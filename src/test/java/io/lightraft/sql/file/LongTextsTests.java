@@ -28,7 +28,7 @@ class LongTextsTests {
         SELECT 1 -- trim(a, b)              | 0
         """)
     void knowsWhichCallsLongTextsAreNotGoodFor(String sql, int shortest) {
-        assertThat(LongTexts.shortest(sql)).isEqualTo(shortest);
+        assertThat(LongTexts.callLimit(sql)).isEqualTo(shortest);
     }
 
     @ParameterizedTest
@@ -57,7 +57,7 @@ class LongTextsTests {
                     CREATE TABLE child(id REFERENCES "parent" ON UPDATE CASCADE, a, b, CHECK (instr(a, b) = 0))""");
 
             assertThat(LongTexts.ofReader((SQLiteConnection) connection, 1_000_000)
-                            .concern(sql))
+                            .hasSlowCalls(sql))
                     .isEqualTo(concerned);
         }
     }

@@ -32,7 +32,7 @@ class OverridingFunctionTests {
     void anExceptionIsTheStatementsResult() throws SQLException {
         SQLException failure = failure(new IllegalStateException("of no use to anybody"));
         assertThat(SqlErrors.message(failure)).isEqualTo("f() can't take this value");
-        assertThat(SqlErrors.isResult(failure)).isTrue();
+        assertThat(SqlErrors.isDeterministic(failure)).isTrue();
         assertThat(OverridingFunction.isFault(failure)).isFalse();
     }
 

@@ -63,7 +63,7 @@ class DiskFullApplyTests {
             SqliteStateMachine machine = open(disk.directory().resolve("small.sqlite"));
             Log.run(machine, "CREATE TABLE t(a)");
             disk.fillUpTo(0);
-            StateMachine.AppliedEntry before = machine.applied();
+            StateMachine.AppliedPosition before = machine.applied();
             assertThatThrownBy(() -> Log.run(machine, "INSERT INTO t VALUES(zeroblob(900000))"))
                     .isInstanceOf(NodeFault.class)
                     .hasMessageContaining("full");

@@ -40,26 +40,26 @@ class EveryCommandTests {
     Path directory;
 
     /** In the order in which they are applied, with what each answers. */
-    private List<Applied> commands() throws Exception {
+    private List<AppliedCommand> commands() throws Exception {
         return List.of(
-                new Applied(
+                new AppliedCommand(
                         new Command.Write(List.of(Statement.of("CREATE TABLE t(a)")), Mode.EACH),
                         new StatementResult.Changed(0, 0)),
-                new Applied(
+                new AppliedCommand(
                         new Command.Transaction(SessionValues.NONE, null, 1, 0, 0, List.of()),
                         new StatementResult.Changed(0, 0)),
-                new Applied(new Command.Part(LONG_COMMAND, 0, INSERT)),
-                new Applied(new Command.Assembled(LONG_COMMAND, 1), new StatementResult.Changed(1, 1)),
-                new Applied(new Command.ChangeSettings(Map.of("foreignKeys", 1L))),
-                new Applied(new Command.Register("a", "b")),
-                new Applied(new Command.RaiseRules(Rules.NEWEST.version())),
-                new Applied(
+                new AppliedCommand(new Command.Part(LONG_COMMAND, 0, INSERT)),
+                new AppliedCommand(new Command.Assembled(LONG_COMMAND, 1), new StatementResult.Changed(1, 1)),
+                new AppliedCommand(new Command.ChangeSettings(Map.of("foreignKeys", 1L))),
+                new AppliedCommand(new Command.Register("a", "b")),
+                new AppliedCommand(new Command.RaiseRules(Rules.NEWEST.version())),
+                new AppliedCommand(
                         new Command.HashContent(),
                         new StatementResult.Rows(List.of(new Column("index", null)), List.of(List.of(8L)), 0, 1)),
-                new Applied(load(), StatementResult.NOTHING));
+                new AppliedCommand(load(), StatementResult.NOTHING));
     }
 
-    private record Applied(Command command, StatementResult... results) {}
+    private record AppliedCommand(Command command, StatementResult... results) {}
 
     private Command.Load load() throws Exception {
         Path file = directory.resolve("other.sqlite");
@@ -86,7 +86,7 @@ class EveryCommandTests {
 
     @Test
     void everyKindGoesThroughTheLogAndIsRun() throws Exception {
-        List<Applied> commands = commands();
+        List<AppliedCommand> commands = commands();
         assertThat(commands)
                 .extracting(each -> (Object) each.command().getClass())
                 .containsExactlyInAnyOrder((Object[]) Command.class.getPermittedSubclasses());
@@ -94,7 +94,7 @@ class EveryCommandTests {
         try (SqliteStateMachine machine =
                 SqliteStateMachine.open(directory.resolve("node.sqlite"), ClusterLimits.DEFAULT)) {
             Log log = new Log(0);
-            for (Applied each : commands) {
+            for (AppliedCommand each : commands) {
                 byte[] bytes = encode(each.command());
                 assertThat(CommandCodec.decode(ByteBuffer.wrap(bytes)))
                         .hasSameClassAs(each.command())

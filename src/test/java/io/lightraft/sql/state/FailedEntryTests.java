@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.FailedEntryException;
-import io.lightraft.node.api.state.StateMachine.AppliedEntry;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Commands;
@@ -71,9 +71,9 @@ class FailedEntryTests {
     void aCopyThatCantHaveAllOfTheLogIsNoneToGoOnWith() {
         CommittedEntry table = log.entry("CREATE TABLE u(a)");
         CommittedEntry large = tooLarge(log.entry("INSERT INTO u VALUES('acknowledged')"));
-        AppliedEntry after = new AppliedEntry(large.index() + 1, 1_000_001, ConfState.ofVoters(List.of(1L)));
+        AppliedPosition after = new AppliedPosition(large.index() + 1, 1_000_001, ConfState.ofVoters(List.of(1L)));
         machine.close();
-        assertThatThrownBy(() -> SqliteStateMachine.carryOn(
+        assertThatThrownBy(() -> SqliteStateMachine.recoverCopy(
                         machine.file(), List.of(List.of(table, large)), after, UUID.randomUUID()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("more memory than this node has");

@@ -7,7 +7,7 @@ import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -70,7 +70,7 @@ class HistoryTests {
         }
         List<String> contents = new ArrayList<>();
         for (SqliteStateMachine node : nodes) {
-            try (Writer reader = new Writer(node.file(), node.limits())) {
+            try (WriteConnection reader = new WriteConnection(node.file(), node.limits())) {
                 contents.add(ContentHash.of(reader.connection()));
             }
             node.close();

@@ -13,7 +13,7 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.table.RunningHash;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
@@ -95,7 +95,7 @@ public final class Log {
         SessionValues session = new SessionValues(0L, 0, command.session().settings());
         List<RecordedStatement> statements = new ArrayList<>();
         long digest = 0;
-        try (Writer writer = new Writer(node.file(), node.limits());
+        try (WriteConnection writer = new WriteConnection(node.file(), node.limits());
                 CommandExecutor executor = new CommandExecutor(writer)) {
             Settings settings = session.settings();
             writer.settings().use(settings != null ? settings : node.limits().settings());

@@ -41,9 +41,9 @@ class MemberTableTests {
 
     @Test
     void theBeginningOfAClusterHasThoseThatItBeginsWith() {
-        StateMachine.AppliedEntry beginning = new StateMachine.AppliedEntry(1, 1, TWO, FIRST);
+        StateMachine.AppliedPosition beginning = new StateMachine.AppliedPosition(1, 1, TWO, FIRST);
         try (SqliteStateMachine machine = open("a.sqlite")) {
-            assertThat(machine.applied()).isEqualTo(new StateMachine.AppliedEntry(0, 0, ConfState.EMPTY));
+            assertThat(machine.applied()).isEqualTo(new StateMachine.AppliedPosition(0, 0, ConfState.EMPTY));
             machine.bootstrap(beginning);
             assertThat(machine.applied()).isEqualTo(beginning);
         }
@@ -59,7 +59,7 @@ class MemberTableTests {
             assertThat(machine.applied().members()).isEqualTo(LATER);
         }
         try (SqliteStateMachine machine = open("a.sqlite")) {
-            assertThat(machine.applied()).isEqualTo(new StateMachine.AppliedEntry(3, 1, TWO, LATER));
+            assertThat(machine.applied()).isEqualTo(new StateMachine.AppliedPosition(3, 1, TWO, LATER));
         }
     }
 

@@ -26,7 +26,7 @@ import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.command.StatementResult.Rows;
 import io.lightraft.sql.file.ClusterLimits;
 import io.lightraft.sql.file.NodeFault;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.state.CommandExecutor.TransactionLost;
 import io.lightraft.sql.text.SqlText;
 import java.nio.ByteBuffer;
@@ -609,7 +609,7 @@ class SqliteStateMachineTests {
     void aSequenceThatHasEndedEndsATransactionAsLongAsANodeMayHaveAnOlderSqlite() throws Exception {
         run("CREATE TABLE s(id INTEGER PRIMARY KEY AUTOINCREMENT)", "INSERT INTO s VALUES(9223372036854775807)");
         machine.database().writer().execute("UPDATE _lightraft_state SET format_version = 3");
-        try (Writer writer = new Writer(file, ClusterLimits.DEFAULT);
+        try (WriteConnection writer = new WriteConnection(file, ClusterLimits.DEFAULT);
                 CommandExecutor executor = new CommandExecutor(writer)) {
             writer.begin();
             executor.start(SessionValues.NONE, 0);
@@ -726,7 +726,7 @@ class SqliteStateMachineTests {
 
     @Test
     void remembersMembershipAndTermOfEntriesWithoutCommands() {
-        machine.bootstrap(new StateMachine.AppliedEntry(1, 1, THREE));
+        machine.bootstrap(new StateMachine.AppliedPosition(1, 1, THREE));
         assertThat(machine.applied().confState()).isEqualTo(THREE);
         ConfState joint = new ConfState(List.of(1L, 2L), List.of(4L), List.of(1L, 3L), List.of(3L), true);
         Log log = new Log(1);

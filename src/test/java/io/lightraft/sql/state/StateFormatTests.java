@@ -23,7 +23,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.ClusterLimits;
 import io.lightraft.sql.file.NodeFault;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.table.InternalTables;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -139,7 +139,7 @@ class StateFormatTests {
 
     private static Map<String, String> tables(SqliteStateMachine machine) throws SQLException {
         Map<String, String> tables = new TreeMap<>();
-        try (Writer writer = new Writer(machine.file(), machine.limits())) {
+        try (WriteConnection writer = new WriteConnection(machine.file(), machine.limits())) {
             writer.jdbc()
                     .queryForList("SELECT name, sql FROM sqlite_schema WHERE sql IS NOT NULL")
                     .forEach(row -> tables.put(
@@ -218,7 +218,7 @@ class StateFormatTests {
                         SqliteStateMachine.open(directory.resolve("new.sqlite"), ClusterLimits.DEFAULT);
                 SqliteStateMachine made =
                         SqliteStateMachine.open(directory.resolve("made.sqlite"), ClusterLimits.DEFAULT)) {
-            machine.bootstrap(new StateMachine.AppliedEntry(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+            machine.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
             Log log = new Log(1);
             machine.apply(List.of(log.entry(new Command.RaiseRules(3))));
             assertThat(machine.rules().inForce().getAsInt()).isEqualTo(3);
@@ -252,7 +252,7 @@ class StateFormatTests {
                     .isInstanceOf(UnappliableEntryException.class)
                     .hasMessageContaining("rules of version 5, which this release does not know (it knows 4); start a"
                             + " newer release");
-            try (Writer writer = new Writer(machine.file(), machine.limits())) {
+            try (WriteConnection writer = new WriteConnection(machine.file(), machine.limits())) {
                 writer.execute("UPDATE _lightraft_state SET format_version = 5");
             }
             assertThatThrownBy(() -> machine.copyTo(copy))

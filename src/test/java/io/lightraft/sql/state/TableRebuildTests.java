@@ -11,7 +11,7 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.file.Writer;
+import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.StatementScanner;
 import java.nio.charset.StandardCharsets;
@@ -410,7 +410,7 @@ class TableRebuildTests {
         }
         int dropped = 0;
         try (SqliteStateMachine machine = SqliteStateMachine.open(directory.resolve("a"), ClusterLimits.DEFAULT);
-                Writer writer = new Writer(machine.file(), ClusterLimits.DEFAULT);
+                WriteConnection writer = new WriteConnection(machine.file(), ClusterLimits.DEFAULT);
                 CommandExecutor executor = new CommandExecutor(writer)) {
             for (Path script : scripts) {
                 writer.settings().use(Settings.NONE.with(Setting.FOREIGN_KEYS, true));
@@ -454,7 +454,7 @@ class TableRebuildTests {
     void goByTheOldRulesWhileANodeKnowsNoOthers() throws SQLException {
         Path file = directory.resolve("old.sqlite");
         try (SqliteStateMachine machine = SqliteStateMachine.open(file, ClusterLimits.DEFAULT);
-                Writer writer = new Writer(machine.file(), ClusterLimits.DEFAULT)) {
+                WriteConnection writer = new WriteConnection(machine.file(), ClusterLimits.DEFAULT)) {
             writer.execute("UPDATE _lightraft_state SET format_version = 3");
         }
         String family = """

@@ -22,7 +22,7 @@ class OtherClustersTests {
     void forgetsANodeThatHasJoinedOrAsksNoMore() {
         others.called(1);
         others.called(2);
-        others.joined(1);
+        others.calledFromOwnCluster(1);
         assertThat(others.alarm()).startsWith("node 1: ");
         nanos += TimeUnit.SECONDS.toNanos(61);
         assertThat(others.alarm()).isNull();

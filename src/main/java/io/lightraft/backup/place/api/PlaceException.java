@@ -14,7 +14,7 @@ public final class PlaceException extends IOException {
     }
 
     /** A failure that stays until somebody changes something. */
-    public static PlaceException lasting(String message, @Nullable Throwable cause) {
+    public static PlaceException permanent(String message, @Nullable Throwable cause) {
         return new PlaceException(message, false, cause);
     }
 

@@ -50,7 +50,7 @@ final class AwsKeys {
         String id = environment.getOrDefault(ID, "").strip();
         String secret = environment.getOrDefault(SECRET, "").strip();
         if (id.isEmpty() != secret.isEmpty()) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     id.isEmpty()
                             ? SECRET + " is set, and " + ID + " is not"
                             : ID + " is set, and " + SECRET + " is not",
@@ -63,7 +63,7 @@ final class AwsKeys {
         String idOfProfile = values.getOrDefault("aws_access_key_id", "");
         String secretOfProfile = values.getOrDefault("aws_secret_access_key", "");
         if (idOfProfile.isEmpty() || secretOfProfile.isEmpty()) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     "the profile [" + profile + "] in " + file + " needs aws_access_key_id and aws_secret_access_key",
                     null);
         }
@@ -79,11 +79,11 @@ final class AwsKeys {
         try {
             content = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
         } catch (NoSuchFileException e) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     "there are no keys for the store: set " + ID + " and " + SECRET + ", or write them into " + file,
                     e);
         } catch (IOException e) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     "the user " + System.getProperty("user.name") + " can't read " + file
                             + ", where the keys for the store should be: " + e.getMessage(),
                     e);

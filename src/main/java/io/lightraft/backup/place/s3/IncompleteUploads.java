@@ -13,7 +13,7 @@ import java.util.Map;
  */
 final class IncompleteUploads {
 
-    private static final Duration AFTER = Duration.ofDays(7);
+    private static final Duration LIFETIME = Duration.ofDays(7);
 
     private IncompleteUploads() {}
 
@@ -29,7 +29,7 @@ final class IncompleteUploads {
                     list, (response, cancel) -> Xml.parse(response.body().bytes(), "Upload"));
             for (Map<String, String> upload : uploads.items()) {
                 if (isForgotten(upload.getOrDefault("Initiated", ""))) {
-                    client.sendAside(S3Request.of(
+                    client.sendBestEffort(S3Request.of(
                             "written",
                             "DELETE",
                             upload.getOrDefault("Key", ""),
@@ -45,7 +45,7 @@ final class IncompleteUploads {
 
     private static boolean isForgotten(String initiated) {
         try {
-            return Instant.parse(initiated).isBefore(Instant.now().minus(AFTER));
+            return Instant.parse(initiated).isBefore(Instant.now().minus(LIFETIME));
         } catch (DateTimeException e) {
             return false;
         }

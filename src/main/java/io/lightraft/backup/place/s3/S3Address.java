@@ -39,12 +39,12 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
         String[] parts = to.substring(SCHEME.length()).split("/", 2);
         String bucket = parts[0];
         if (!bucket.matches("[A-Za-z0-9][A-Za-z0-9._-]+")) {
-            throw PlaceException.lasting(
+            throw PlaceException.permanent(
                     "a bucket is named as s3://BUCKET/PREFIX, with letters, digits, '-' and '.' in BUCKET", null);
         }
         String prefix = parts.length == 1 ? "" : parts[1].replaceFirst("/+$", "");
         if (Arrays.stream(prefix.split("/")).anyMatch(part -> part.equals(".") || part.equals(".."))) {
-            throw PlaceException.lasting(to + " has a part '.' or '..', which HTTP has no way to say", null);
+            throw PlaceException.permanent(to + " has a part '.' or '..', which HTTP has no way to say", null);
         }
         String region = first(settings.region(), environment, "AWS_REGION", "AWS_DEFAULT_REGION");
         String endpoint = first(settings.endpoint(), environment, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
@@ -71,7 +71,7 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
 
     private static HttpUrl amazon(String region) throws PlaceException {
         if (!region.matches("[A-Za-z0-9-]+")) {
-            throw PlaceException.lasting("'" + region + "' is no region: one is called eu-central-1, say", null);
+            throw PlaceException.permanent("'" + region + "' is no region: one is called eu-central-1, say", null);
         }
         return HttpUrl.get("https://s3." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : ""));
     }
@@ -82,7 +82,7 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
                 || url.query() != null
                 || url.fragment() != null
                 || !url.username().isEmpty()) {
-            throw PlaceException.lasting( // don't quote the endpoint: it may contain a secret
+            throw PlaceException.permanent( // don't quote the endpoint: it may contain a secret
                     "the endpoint of the store is not written as https://HOST or https://HOST:PORT. (Keys belong into"
                             + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or into ~/.aws/credentials.)",
                     null);

@@ -44,14 +44,14 @@ final class S3Client implements AutoCloseable {
         T read(Response response, Runnable cancel) throws IOException;
     }
 
-    private static final int TRIES = 8;
+    private static final int MAX_TRIES = 8;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final Duration CONNECT = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     /** The read and write timeout. It is long because a store assembles a large object before it answers. */
-    private static final Duration SILENCE = Duration.ofMinutes(2);
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
 
-    private static final Duration TIDY = Duration.ofSeconds(5);
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(5);
 
     private final S3Address address;
     private final AwsKeys keys;
@@ -59,9 +59,9 @@ final class S3Client implements AutoCloseable {
     private final OkHttpClient http = new OkHttpClient.Builder()
             .protocols(List.of(Protocol.HTTP_1_1))
             .followRedirects(false) // a signature is valid for one host only
-            .connectTimeout(CONNECT)
-            .readTimeout(SILENCE)
-            .writeTimeout(SILENCE)
+            .connectTimeout(CONNECT_TIMEOUT)
+            .readTimeout(READ_TIMEOUT)
+            .writeTimeout(READ_TIMEOUT)
             .build();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Set<Runnable> underWay = ConcurrentHashMap.newKeySet();
@@ -147,10 +147,10 @@ final class S3Client implements AutoCloseable {
     }
 
     /** Sends a cleanup request after a failure, even if the place is already closed. Ignores its own failure. */
-    void sendAside(S3Request request) {
+    void sendBestEffort(S3Request request) {
         Future<?> sent = threads.submit(() -> read(http.newCall(signed(request, keys.current())), S3Client::close));
         try {
-            sent.get(TIDY.toMillis(), TimeUnit.MILLISECONDS);
+            sent.get(CLEANUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
@@ -218,7 +218,7 @@ final class S3Client implements AutoCloseable {
      * @param start the {@link System#nanoTime()} of the first try
      */
     boolean isLastTry(int failures, long start) {
-        return failures == TRIES || System.nanoTime() - start > TIMEOUT.toNanos();
+        return failures == MAX_TRIES || System.nanoTime() - start > TIMEOUT.toNanos();
     }
 
     private static boolean isOfCertificates(Throwable failure) {
@@ -229,7 +229,7 @@ final class S3Client implements AutoCloseable {
 
     /** Returns the error for a response that isn't from an S3 API, but from a web server or the store's console. */
     PlaceException notAStore() {
-        return PlaceException.lasting(
+        return PlaceException.permanent(
                 address.url().host() + ":" + address.url().port()
                         + " doesn't answer as an S3 store does: correct the endpoint",
                 null);
@@ -239,7 +239,7 @@ final class S3Client implements AutoCloseable {
         String host = address.url().host();
         String what = address.asWritten() + " can't be " + request.use() + ": ";
         if (isOfCertificates(failure)) {
-            return PlaceException.lasting(
+            return PlaceException.permanent(
                     what + "Java doesn't trust the certificate of " + host
                             + ": add its authority to Java's, or to a file that -Djavax.net.ssl.trustStore names ("
                             + failure.getMessage() + ")",

@@ -14,7 +14,7 @@ final class S3Exception extends IOException {
 
     private static final int MAX_BODY = 1 << 16;
     private static final int MAX_WORDS = 300;
-    private static final Duration CLOCKS_MAY_DIFFER = Duration.ofMinutes(15);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
     private static final Set<Integer> TEMPORARY = Set.of(408, 409, 425, 429, 500, 502, 503, 504);
     private static final Set<String> TEMPORARY_CODES =
             Set.of("InternalError", "RequestTimeout", "ServiceUnavailable", "SlowDown");
@@ -73,12 +73,12 @@ final class S3Exception extends IOException {
         String what = address.asWritten() + " can't be " + use + ": ";
         return isTemporary()
                 ? PlaceException.temporary(what + getMessage(), this)
-                : PlaceException.lasting(what + advice(address, key), this);
+                : PlaceException.permanent(what + advice(address, key), this);
     }
 
     private String advice(S3Address address, AwsKeys.Key key) {
         String host = address.url().host();
-        if (status == 403 && clockIsAhead != null && clockIsAhead.abs().compareTo(CLOCKS_MAY_DIFFER) > 0) {
+        if (status == 403 && clockIsAhead != null && clockIsAhead.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
             return "this machine's clock is " + clockIsAhead.abs().toMinutes() + " minutes "
                     + (clockIsAhead.isNegative() ? "behind" : "ahead of") + " that of " + host
                     + ", which takes 15 at most: set it right";

@@ -30,7 +30,7 @@ public final class S3Place implements Place {
     }
 
     /** Whether the user named an S3 store, and not a folder. */
-    public static boolean isMeant(String to) {
+    public static boolean isS3Url(String to) {
         return to.regionMatches(true, 0, S3Address.SCHEME, 0, S3Address.SCHEME.length());
     }
 
@@ -66,20 +66,20 @@ public final class S3Place implements Place {
             if (!page.root().equals("ListBucketResult")) {
                 throw client.notAStore();
             }
-            addPieces(page, reader);
+            addFiles(page, reader);
             if (!page.value("IsTruncated").equals("true")) {
                 return;
             }
             String next = page.value("NextContinuationToken");
             if (next.isEmpty() || next.equals(query.put("continuation-token", next))) {
-                throw PlaceException.lasting(
+                throw PlaceException.permanent(
                         address.url().host() + " gives only the beginning of its list, and no way to the rest", null);
             }
         }
     }
 
     /** Passes a page's files to the reader. Skips other objects, such as the empty ones that stand for folders. */
-    private void addPieces(Xml page, Consumer<FileInfo> reader) {
+    private void addFiles(Xml page, Consumer<FileInfo> reader) {
         boolean encoded = page.value("EncodingType").equals("url"); // some stores ignore encoding-type
         for (Map<String, String> object : page.items()) {
             String written = object.getOrDefault("Key", "");

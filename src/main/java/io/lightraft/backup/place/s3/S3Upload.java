@@ -125,7 +125,7 @@ final class S3Upload extends OutputStream {
      */
     void abort() {
         if (id != null) {
-            client.sendAside(request("DELETE", Map.of("uploadId", id)));
+            client.sendBestEffort(request("DELETE", Map.of("uploadId", id)));
         }
     }
 

@@ -17,6 +17,7 @@ public interface StateCopy {
      * @param lineage the new cluster's lineage; nodes of different lineages refuse each other
      * @throws IOException when that failed; the copy is unusable then
      */
-    void carryOn(Path copy, Iterable<List<CommittedEntry>> batches, StateMachine.AppliedEntry after, UUID lineage)
+    void applyAndStartCluster(
+            Path copy, Iterable<List<CommittedEntry>> batches, StateMachine.AppliedPosition after, UUID lineage)
             throws IOException;
 }

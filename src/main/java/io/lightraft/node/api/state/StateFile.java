@@ -13,14 +13,14 @@ public interface StateFile {
      * @return the copy's index, term and members
      * @throws IOException when that failed; the state itself is unharmed
      */
-    StateMachine.AppliedEntry copyTo(Path target) throws IOException;
+    StateMachine.AppliedPosition copyTo(Path target) throws IOException;
 
     /**
      * Reads the index, term and members of a copy. Thread-safe.
      *
      * @throws IOException when the copy is incomplete, or of a format that this release does not know
      */
-    StateMachine.AppliedEntry inspect(Path copy) throws IOException;
+    StateMachine.AppliedPosition inspect(Path copy) throws IOException;
 
     /**
      * Replaces the state by moving a copy into its place. All connections to the old state are closed first. A crash in
@@ -28,7 +28,7 @@ public interface StateFile {
      *
      * @throws IOException when that failed: the node must stop
      */
-    StateMachine.AppliedEntry replaceWith(Path copy) throws IOException;
+    StateMachine.AppliedPosition replaceWith(Path copy) throws IOException;
 
     /**
      * Writes the state to a new file, without the free pages that deleted rows have left. Called on the apply worker's

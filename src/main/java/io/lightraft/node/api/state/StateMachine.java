@@ -13,10 +13,10 @@ import java.util.List;
 public interface StateMachine<R> {
 
     /** The index, term and members of the durable state; index 0 and no members when there is none yet. */
-    AppliedEntry applied();
+    AppliedPosition applied();
 
     /** Writes the first state of a new cluster, replacing any earlier first state. It is on disk when this returns. */
-    void bootstrap(AppliedEntry beginning);
+    void bootstrap(AppliedPosition beginning);
 
     /**
      * Applies entries in order, in one transaction or several. Each transaction also saves the new {@link #applied()}.
@@ -90,13 +90,13 @@ public interface StateMachine<R> {
      *
      * @param members the members with their addresses; empty when the state has none
      */
-    record AppliedEntry(long index, long term, ConfState confState, List<Member> members) {
+    record AppliedPosition(long index, long term, ConfState confState, List<Member> members) {
 
-        public AppliedEntry {
+        public AppliedPosition {
             members = List.copyOf(members);
         }
 
-        public AppliedEntry(long index, long term, ConfState confState) {
+        public AppliedPosition(long index, long term, ConfState confState) {
             this(index, term, confState, List.of());
         }
     }

@@ -42,13 +42,13 @@ public record Stmt(
         List<@Nullable Object> positional = new ArrayList<>();
         Map<String, @Nullable Object> named = new HashMap<>();
         for (Value value : args) {
-            positional.add(value.ofSqlite());
+            positional.add(value.toSqlite());
         }
         for (NamedValue value : namedArgs) {
             String name = value.name();
             named.put(
                     name.matches("(?s)[:@$].*") ? name.substring(1) : name,
-                    value.value().ofSqlite());
+                    value.value().toSqlite());
         }
         if (!positional.isEmpty() && !named.isEmpty()) {
             throw new IllegalArgumentException("both args and named_args");

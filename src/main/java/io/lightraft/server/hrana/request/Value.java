@@ -46,7 +46,7 @@ public record Value(
      * @throws IllegalArgumentException if the value doesn't fit the type
      */
     @Nullable
-    Object ofSqlite() {
+    Object toSqlite() {
         try {
             return "null".equals(type) ? null : parsed();
         } catch (IllegalArgumentException e) {

@@ -31,10 +31,10 @@ public record ReplyFormat(boolean timings, boolean associative, boolean blobArra
             .build();
 
     JsonGenerator generator(OutputStream out) {
-        return JSON.createGenerator(pretty ? new Indented() : ObjectWriteContext.empty(), out);
+        return JSON.createGenerator(pretty ? new IndentingPrinter() : ObjectWriteContext.empty(), out);
     }
 
-    private static final class Indented extends ObjectWriteContext.Base {
+    private static final class IndentingPrinter extends ObjectWriteContext.Base {
 
         @Override
         public boolean hasPrettyPrinter() {

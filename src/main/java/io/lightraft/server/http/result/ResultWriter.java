@@ -19,7 +19,7 @@ import tools.jackson.core.exc.JacksonIOException;
 public final class ResultWriter implements ResultSink {
 
     /** Thrown to end a request whose remaining results are not wanted. */
-    public static final class Enough extends IOException {}
+    public static final class StopResultsException extends IOException {}
 
     private final JsonGenerator json;
     private final ReplyFormat format;
@@ -135,7 +135,7 @@ public final class ResultWriter implements ResultSink {
             json.writeEndObject();
         });
         if (stopsAtFailure) {
-            throw new Enough();
+            throw new StopResultsException();
         }
     }
 

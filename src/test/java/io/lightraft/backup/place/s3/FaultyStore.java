@@ -28,11 +28,11 @@ final class FaultyStore implements AutoCloseable {
     }
 
     /** @param body its length, as its bytes don't matter */
-    record Received(String request, Map<String, String> headers, int body) {}
+    record ReceivedRequest(String request, Map<String, String> headers, int body) {}
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
-    private final List<Received> received = new CopyOnWriteArrayList<>();
+    private final List<ReceivedRequest> received = new CopyOnWriteArrayList<>();
     private final HttpServer server;
 
     FaultyStore(Answer... answers) {
@@ -51,7 +51,7 @@ final class FaultyStore implements AutoCloseable {
         int body = exchange.getRequestBody().readAllBytes().length;
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.get(0)));
-        received.add(new Received(exchange.getRequestMethod() + " " + exchange.getRequestURI(), headers, body));
+        received.add(new ReceivedRequest(exchange.getRequestMethod() + " " + exchange.getRequestURI(), headers, body));
         try (exchange) {
             (answers.size() > 1 ? answers.remove() : answers.element()).give(exchange);
         }
@@ -87,12 +87,12 @@ final class FaultyStore implements AutoCloseable {
         };
     }
 
-    List<Received> received() {
+    List<ReceivedRequest> received() {
         return received;
     }
 
     List<String> requests() {
-        return received.stream().map(Received::request).toList();
+        return received.stream().map(ReceivedRequest::request).toList();
     }
 
     String endpoint() {

@@ -1,7 +1,7 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Column;
-import io.lightraft.jdbc.hrana.Reply;
+import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the results of several statements of one request in memory. */
-final class Answers {
+final class CollectedResults {
 
     /** The outcomes of the statements that succeeded, in order. */
     final List<Outcome> outcomes = new ArrayList<>();
@@ -19,7 +19,7 @@ final class Answers {
     ServerError failure;
 
     /** Whether the node reported that no transaction is open after the statements. */
-    boolean outside;
+    boolean noTransaction;
 
     /**
      * Reads a reply to its end.
@@ -28,7 +28,7 @@ final class Answers {
      * @param firstStep the step of the first statement. Steps that the driver added around the statements give no
      *     outcome.
      */
-    void read(Reply reply, int firstStep, int count) throws IOException {
+    void read(ReplyReader reply, int firstStep, int count) throws IOException {
         do {
             int index = reply.step() - firstStep;
             List<Column> columns = reply.columns();
@@ -38,7 +38,7 @@ final class Answers {
             }
             ServerError error = reply.error();
             if (error != null && index >= count && error.is(ServerError.NO_STATEMENT)) {
-                outside = true;
+                noTransaction = true;
             } else if (error != null && failure == null) {
                 failure = error;
             } else if (error == null && index >= 0 && index < count) {

@@ -3,7 +3,7 @@ package io.lightraft.server.access;
 import java.util.Locale;
 
 /** What a user may do. Each role includes those before it. */
-public enum Role {
+public enum UserRole {
     /** Anyone who can reach the port. Sees no data, and changes nothing. */
     ANYBODY,
     /** May see the state and the metrics of the nodes. */
@@ -13,7 +13,7 @@ public enum Role {
     /** May manage members, settings and users. */
     ADMIN;
 
-    public boolean includes(Role other) {
+    public boolean includes(UserRole other) {
         return compareTo(other) >= 0;
     }
 

@@ -11,10 +11,10 @@ import java.time.Duration;
  * @param deadline ends the wait for a leader, for the write lock or for a reader
  * @param work how long its statements may run
  */
-record Call(Session session, ReadOptions options, Deadline deadline, Duration work) {
+record RequestContext(Session session, ReadOptions options, Deadline deadline, Duration work) {
 
     /** Creates a call that the node makes for itself, not for a client. */
-    static Call ofNode(Duration timeout, Duration work) {
-        return new Call(new Session(), ReadOptions.DEFAULT, Deadline.in(timeout), work);
+    static RequestContext ofNode(Duration timeout, Duration work) {
+        return new RequestContext(new Session(), ReadOptions.DEFAULT, Deadline.in(timeout), work);
     }
 }

@@ -14,9 +14,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * instances that create the same table both fail. All migration tools do their work while Spring initializes their
  * beans, so the lock is held for that time.
  */
-final class SchemaChangesInTurn implements BeanPostProcessor {
+final class SchemaChangeLock implements BeanPostProcessor {
 
-    private static final Logger log = LoggerFactory.getLogger(SchemaChangesInTurn.class);
+    private static final Logger log = LoggerFactory.getLogger(SchemaChangeLock.class);
 
     private static final String FLYWAY = "org.flywaydb.core.Flyway";
     private static final String LIQUIBASE = "liquibase.integration.spring.SpringLiquibase";
@@ -37,7 +37,7 @@ final class SchemaChangesInTurn implements BeanPostProcessor {
     private final boolean schemaSqlChanges;
     private final String liquibaseLock;
 
-    SchemaChangesInTurn(ConfigurableListableBeanFactory beans, Environment environment) {
+    SchemaChangeLock(ConfigurableListableBeanFactory beans, Environment environment) {
         this.beans = beans;
         node = beans.getBeanProvider(EmbeddedNode.class);
         hibernateChanges = environment

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * value without a zone (LocalDateTime, LocalDate, {@link java.sql.Date}) is written as it is. Reading also accepts what
  * other programs write: other text formats, milliseconds since 1970, and Julian day numbers.
  */
-public record Moments(ZoneId zone, boolean asMillis) {
+public record DateTimes(ZoneId zone, boolean asMillis) {
 
     private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
             .appendPattern("HH:mm:ss")

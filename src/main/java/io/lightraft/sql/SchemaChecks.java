@@ -29,12 +29,12 @@ import org.slf4j.LoggerFactory;
  * statements and can't be interrupted meanwhile, and every node would have to do it. Also, a write must not read a view
  * whose rows differ from node to node. Thread-safe.
  */
-final class QueryLimit {
+final class SchemaChecks {
 
-    private static final Logger log = LoggerFactory.getLogger(QueryLimit.class);
+    private static final Logger log = LoggerFactory.getLogger(SchemaChecks.class);
 
     /** The query size from which a write is heavy. SQLite needs a few hundred milliseconds to prepare it. */
-    private static final double HEAVY = 1 << 18;
+    private static final double MIN_HEAVY_SIZE = 1 << 18;
 
     private static final String DEFINITIONS = "SELECT type, name, sql, tbl_name FROM main.sqlite_schema"
             + " WHERE type IN ('view', 'trigger') OR type = 'table' AND instr(lower(sql), ' as ') > 0";
@@ -43,16 +43,17 @@ final class QueryLimit {
      * What the checks need to know of one version of the schema.
      *
      * @param triggers the size that triggers add to a write, by lower-case table name
-     * @param ofNode why writes can't use a view that came with a loaded file, by lower-case view name
+     * @param nodeDependentViews why writes can't use a view that came with a loaded file, by lower-case view name
      */
-    private record Schema(int version, RelationSizes sizes, Map<String, Double> triggers, Map<String, String> ofNode) {}
+    private record Schema(
+            int version, RelationSizes sizes, Map<String, Double> triggers, Map<String, String> nodeDependentViews) {}
 
     private static final Set<String> MAKE_WRITES = Set.of("TABLE", "TRIGGER");
 
     private final ReaderPool readers;
     private volatile Schema schema = new Schema(-1, new RelationSizes(null, Map.of()), Map.of(), Map.of());
 
-    QueryLimit(ReaderPool readers) {
+    SchemaChecks(ReaderPool readers) {
         this.readers = readers;
     }
 
@@ -62,12 +63,12 @@ final class QueryLimit {
      */
     @Nullable
     String complaint(Session session, ParsedStatement statement) throws IOException {
-        return size(session, statement) < QuerySize.MAX ? refusalOfView(statement) : QuerySize.TOO_LARGE;
+        return size(session, statement) < QuerySize.MAX_SIZE ? refusalOfView(statement) : QuerySize.TOO_LARGE;
     }
 
     /** Returns why a write is refused if it reads a view that differs from node to node; otherwise null. */
     private @Nullable String refusalOfView(ParsedStatement statement) {
-        Map<String, String> views = schema.ofNode;
+        Map<String, String> views = schema.nodeDependentViews;
         SqlHead head = statement.text().head();
         if (views.isEmpty()
                 || !head.countsRows() && !(head.verb().equals("CREATE") && MAKE_WRITES.contains(head.word()))) {
@@ -90,28 +91,30 @@ final class QueryLimit {
 
     /** Whether a write is so large that it should be tried on one node before all nodes have to run it. */
     boolean isHeavy(Session session, ParsedStatement statement) throws IOException {
-        return size(session, statement) >= HEAVY;
+        return size(session, statement) >= MIN_HEAVY_SIZE;
     }
 
     private double size(Session session, ParsedStatement statement) throws IOException {
         String sql = statement.text().sql();
         Schema known = schema();
-        RelationSizes sizes = session.made == null ? known.sizes : session.made;
+        RelationSizes sizes = session.createdRelations == null ? known.sizes : session.createdRelations;
         SqlHead head = statement.text().head();
         String made = head.verb().equals("CREATE") ? head.word() : "";
         String table = head.table();
         double columns = 0;
         if (table != null && (made.equals("VIEW") || made.equals("TABLE"))) {
-            RelationSizes all = session.made == null ? new RelationSizes(known.sizes, Map.of()) : session.made;
+            RelationSizes all = session.createdRelations == null
+                    ? new RelationSizes(known.sizes, Map.of())
+                    : session.createdRelations;
             all.add(table, sql);
-            session.made = all;
+            session.createdRelations = all;
             Relation relation = made.equals("TABLE") ? all.apply(table.toLowerCase(Locale.ROOT)) : null;
             columns = relation == null ? 0 : relation.largest(); // copying or comparing the data reads all columns
         }
         if (made.equals("VIEW") || made.equals("TRIGGER")) {
             return 0; // SQLite only parses the definition
         }
-        boolean small = sizes.largest() < QuerySize.SMALL && QuerySize.atMost(sql) < HEAVY;
+        boolean small = sizes.largest() < QuerySize.MAX_SMALL_SIZE && QuerySize.atMost(sql) < MIN_HEAVY_SIZE;
         double triggers = table == null || known.triggers.isEmpty()
                 ? 0
                 : known.triggers.getOrDefault(table.toLowerCase(Locale.ROOT), 0.0);
@@ -124,7 +127,7 @@ final class QueryLimit {
         Schema known = schema;
         if (known.version != version) {
             try {
-                Call soon = Call.ofNode(Duration.ofMillis(20), Duration.ofSeconds(10));
+                RequestContext soon = RequestContext.ofNode(Duration.ofMillis(20), Duration.ofSeconds(10));
                 known = readers.read(soon, reader -> read(reader, version));
                 schema = known;
             } catch (ReplicaException e) {
@@ -134,7 +137,7 @@ final class QueryLimit {
         return known;
     }
 
-    private static Schema read(Reader reader, int version) throws SQLException {
+    private static Schema read(ReadConnection reader, int version) throws SQLException {
         Map<String, String> definitions = new HashMap<>();
         Map<String, String> triggers = new HashMap<>();
         try (PreparedStatement select = reader.connection.prepareStatement(DEFINITIONS);
@@ -153,10 +156,10 @@ final class QueryLimit {
         RelationSizes sizes = new RelationSizes(null, definitions);
         Map<String, Double> written = new HashMap<>();
         triggers.forEach((table, sql) -> written.put(table, QuerySize.of(sql, sizes)));
-        return new Schema(version, sizes, written, ofNode(definitions));
+        return new Schema(version, sizes, written, nodeDependentViews(definitions));
     }
 
-    private static Map<String, String> ofNode(Map<String, String> definitions) {
+    private static Map<String, String> nodeDependentViews(Map<String, String> definitions) {
         Map<String, String> views = new HashMap<>();
         definitions.forEach((name, sql) -> {
             SqlText text = SqlText.parse(sql);

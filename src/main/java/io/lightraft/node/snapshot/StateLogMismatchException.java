@@ -9,24 +9,24 @@ import io.lightraft.raft.log.LogStorage;
  * could vote twice in a term and overwrite entries that it has acknowledged; without its state it can't apply the entries
  * that follow. A node without both is blank, see {@link ClusterBootstrap}.
  */
-public final class StateAheadOfLogException extends RuntimeException {
+public final class StateLogMismatchException extends RuntimeException {
 
-    private StateAheadOfLogException(String message) {
+    private StateLogMismatchException(String message) {
         super(message);
     }
 
-    public static void check(StateMachine.AppliedEntry applied, LogStorage log) {
+    public static void check(StateMachine.AppliedPosition applied, LogStorage log) {
         if (ClusterBootstrap.isBlank(log.lastIndex(), applied)) {
             return;
         }
         if (applied.index() == 0) {
-            throw new StateAheadOfLogException("the database is empty, or was removed, while the raft log beside it"
+            throw new StateLogMismatchException("the database is empty, or was removed, while the raft log beside it"
                     + " reaches up to entry " + log.lastIndex()
                     + ". Put the database back, or remove both: then the node is rebuilt from the others.");
         }
         boolean reaches = applied.index() <= log.lastIndex() && applied.index() >= log.firstIndex() - 1;
         if (!reaches || (applied.index() > 0 && log.term(applied.index()) != applied.term())) {
-            throw new StateAheadOfLogException("the database was applied up to entry " + applied.index() + " of term "
+            throw new StateLogMismatchException("the database was applied up to entry " + applied.index() + " of term "
                     + applied.term() + ", which is not in the raft log beside it (entries " + log.firstIndex() + " to "
                     + log.lastIndex()
                     + "). Put the log back, or remove both: then the node is rebuilt from the others, if a majority of them"

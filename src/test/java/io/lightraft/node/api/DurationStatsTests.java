@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class DurationsTests {
+class DurationStatsTests {
 
     private final AtomicLong clock = new AtomicLong();
-    private final Durations durations = new Durations(clock::get);
+    private final DurationStats durations = new DurationStats(clock::get);
 
     @Test
     void theyAreCountedAndAddedUp() {

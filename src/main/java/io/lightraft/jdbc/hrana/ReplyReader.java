@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * The stream can't be used for anything else until the reply is read to its end.
  */
-public abstract class Reply {
+public abstract class ReplyReader {
 
     private final HranaStream stream;
     private final Call call;
@@ -35,7 +35,7 @@ public abstract class Reply {
     @Nullable
     Long insertedRowid;
 
-    Reply(HranaStream stream, Call call) {
+    ReplyReader(HranaStream stream, Call call) {
         this.stream = stream;
         this.call = call;
     }
@@ -77,7 +77,7 @@ public abstract class Reply {
                 inStep = part == Part.BEGIN;
                 if (part == Part.END_OF_REPLY) {
                     ended = true;
-                    call.isDone();
+                    call.markDone();
                 } else if (part != Part.OTHER) {
                     return true;
                 }
@@ -150,7 +150,7 @@ public abstract class Reply {
             ended = true;
             inStep = false;
             stream.close();
-            call.isDone();
+            call.markDone();
         }
     }
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of an nc session. Dot commands change all of them but the timeout. Confined to the session. */
-final class SessionSettings {
+final class ShellSettings {
 
     ReadLevel readLevel = ReadLevel.LINEARIZABLE;
 
@@ -21,7 +21,7 @@ final class SessionSettings {
     /** How long a statement may wait for a leader, or for others who write. */
     final Duration timeout;
 
-    SessionSettings(Duration timeout) {
+    ShellSettings(Duration timeout) {
         this.timeout = timeout;
     }
 

@@ -12,7 +12,7 @@ import org.sqlite.SQLiteConnection;
  * A connection that writes: the apply worker's, or that of an interactive transaction. Its transactions are begun here,
  * not by the driver. Used by one thread at a time.
  */
-public final class Writer implements AutoCloseable {
+public final class WriteConnection implements AutoCloseable {
 
     private final Path file;
     private final SQLiteConnection connection;
@@ -22,7 +22,7 @@ public final class Writer implements AutoCloseable {
     private ClusterLimits limits;
     private boolean worn;
 
-    public Writer(Path file, ClusterLimits limits) throws SQLException {
+    public WriteConnection(Path file, ClusterLimits limits) throws SQLException {
         this.file = file;
         connection = SqliteConnections.openWriter(file, limits);
         jdbc = SqliteConnections.jdbc(connection);
@@ -53,12 +53,12 @@ public final class Writer implements AutoCloseable {
     }
 
     /** Whether this connection plans statements differently from a fresh one. If so, close it after its transaction. */
-    public boolean isWorn() {
-        return worn || settings.isWorn();
+    public boolean needsReopen() {
+        return worn || settings.needsReopen();
     }
 
-    /** Marks the connection as planning statements differently from a fresh one; see {@link #isWorn}. */
-    public void wear() {
+    /** Marks the connection as planning statements differently from a fresh one; see {@link #needsReopen}. */
+    public void markForReopen() {
         worn = true;
     }
 

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * Warns when members get different last digits from sin(), exp() and similar functions, as another kind of processor
  * does. Owned by the raft loop.
  */
-public final class PeerMathematics {
+public final class MathFingerprints {
 
     private final String own;
     private final Quarantine alarms;
@@ -22,7 +22,7 @@ public final class PeerMathematics {
      *
      * @param own this machine's fingerprint; empty when it is not known, and then nothing is compared
      */
-    public PeerMathematics(String own, Quarantine alarms) {
+    public MathFingerprints(String own, Quarantine alarms) {
         this.own = own;
         this.alarms = alarms;
     }

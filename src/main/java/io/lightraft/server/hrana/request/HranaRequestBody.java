@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param batch the batch of a cursor
  * @param statements the statements of a transaction in libSQL's simple form
  */
-public record StreamRequests(
+public record HranaRequestBody(
         @Nullable String baton, List<StreamRequest> requests, Batch batch, List<SimpleStatement> statements) {
 
     /**
@@ -21,7 +21,7 @@ public record StreamRequests(
      *
      * @throws IllegalArgumentException if a request comes after a {@code close}
      */
-    public StreamRequests {
+    public HranaRequestBody {
         requests = List.copyOf(requireNonNullElse(requests, List.of()));
         batch = requireNonNullElse(batch, new Batch(List.of()));
         statements = List.copyOf(requireNonNullElse(statements, List.of()));

@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
  * @param columns the names of the key columns, or empty for the rowid
  * @param wanted whether the program asked for keys at all. It gets the last rowid in any case.
  */
-record Keys(List<String> columns, boolean wanted) {
+record GeneratedKeys(List<String> columns, boolean wanted) {
 
-    static final Keys NONE = new Keys(List.of(), false);
-    private static final Keys ROWIDS = new Keys(List.of(), true);
+    static final GeneratedKeys NONE = new GeneratedKeys(List.of(), false);
+    private static final GeneratedKeys ROWIDS = new GeneratedKeys(List.of(), true);
 
-    static Keys of(int generatedKeys) throws SQLException {
+    static GeneratedKeys of(int generatedKeys) throws SQLException {
         if (generatedKeys != Statement.RETURN_GENERATED_KEYS && generatedKeys != Statement.NO_GENERATED_KEYS) {
             throw new SQLException(generatedKeys + " says nothing about generated keys.", "22023");
         }
@@ -27,12 +27,12 @@ record Keys(List<String> columns, boolean wanted) {
     }
 
     /** Returns the keys for columns given by index. The indexes are ignored: only the rowid can be generated. */
-    static Keys of(int[] columns) {
+    static GeneratedKeys of(int[] columns) {
         return ROWIDS;
     }
 
-    static Keys of(String[] columns) {
-        return new Keys(Arrays.asList(columns), true);
+    static GeneratedKeys of(String[] columns) {
+        return new GeneratedKeys(Arrays.asList(columns), true);
     }
 
     boolean areColumns() {

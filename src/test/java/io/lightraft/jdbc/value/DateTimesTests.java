@@ -21,10 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Dates and times, in a JVM whose zone has a summer. */
-class MomentsTests {
+class DateTimesTests {
 
-    private static final Moments TEXT = new Moments(ZoneOffset.UTC, false);
-    private static final Moments MILLIS = new Moments(ZoneOffset.UTC, true);
+    private static final DateTimes TEXT = new DateTimes(ZoneOffset.UTC, false);
+    private static final DateTimes MILLIS = new DateTimes(ZoneOffset.UTC, true);
 
     private final TimeZone usual = TimeZone.getDefault();
 

@@ -1,12 +1,12 @@
 package io.lightraft.server.hrana;
 
-import io.lightraft.server.hrana.request.StreamRequests;
+import io.lightraft.server.hrana.request.HranaRequestBody;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /** Runs a request to a stream, and writes its reply. */
-interface Reply {
+interface ReplyWriter {
 
     /** Creates replies of one kind. */
     interface Kind {
@@ -14,8 +14,8 @@ interface Reply {
         /**
          * @param nextBaton the baton for the stream's next request; null if the client should consider it closed
          */
-        Reply to(
-                StreamRequests body,
+        ReplyWriter to(
+                HranaRequestBody body,
                 ClientStream stream,
                 @Nullable IdempotencyHeader key,
                 @Nullable String nextBaton,
@@ -23,7 +23,7 @@ interface Reply {
     }
 
     /** Runs the request, and writes all of the reply but its end. */
-    void run() throws IOException;
+    void writeResults() throws IOException;
 
     /**
      * Writes the end of the reply. Once the client has it, it may use the stream again.

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /** Records how often an operation ran, its total time, and its longest recent time. Thread-safe. */
-public final class Durations {
+public final class DurationStats {
 
     private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -18,11 +18,11 @@ public final class Durations {
     private long longestBefore;
     private long windowSince;
 
-    public Durations() {
+    public DurationStats() {
         this(System::nanoTime);
     }
 
-    Durations(LongSupplier nanoTime) {
+    DurationStats(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         windowSince = nanoTime.getAsLong();
     }

@@ -5,7 +5,7 @@ import io.lightraft.jdbc.Transaction.State;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
-import io.lightraft.jdbc.hrana.Reply;
+import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * Inside a transaction, each request ends with an extra step that reveals whether the transaction is still open.
  */
-final class Session {
+final class DriverSession {
 
-    private static final long GOODBYE_MILLIS = 5_000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
     private static final int MAX_ORIGINS = 100;
 
     /** Held while a request is sent or rows are read. Nothing else blocks. */
@@ -44,7 +44,7 @@ final class Session {
     final Sender sender;
     final Transaction transaction;
     private final ConnectionUrl url;
-    private final BeginModes habits;
+    private final BeginModes beginModes;
     private volatile boolean autoCommit = true;
     private boolean readOnly;
     private int timeoutMillis;
@@ -63,11 +63,11 @@ final class Session {
     /** Results whose rows are still arriving on old streams. Later statements have moved on to a new stream. */
     private final List<Rows> leftBehind = new ArrayList<>();
 
-    Session(ConnectionUrl url) {
+    DriverSession(ConnectionUrl url) {
         this.url = url;
         sender = new Sender(url);
-        habits = BeginModes.of(url.cluster().hosts());
-        transaction = new Transaction(habits);
+        beginModes = BeginModes.of(url.cluster().hosts());
+        transaction = new Transaction(beginModes);
         timeoutMillis = (int) url.number(Property.SOCKET_TIMEOUT);
     }
 
@@ -125,15 +125,15 @@ final class Session {
                 } // otherwise it is ROLLBACK TO a savepoint, and the transaction stays lost
                 return new Outcome(null, 0, null);
             }
-            prepare(kind);
+            beforeStatement(kind);
             Risk risk = risk(statement.sql(), kind);
             boolean mayChange = transaction.isChangedBy(kind)
                     || readOnly && autoCommit && kind != SqlKind.READ && !transaction.isOpen();
             try {
-                Reply reply = reply(statement, kind, risk, call, begins);
+                ReplyReader reply = reply(statement, kind, risk, call, begins);
                 return outcome(reply, new IncomingRows(this, reply, mayChange ? kind : null, risk), statement, rows);
             } catch (SQLException e) {
-                loseWithStream(risk, e);
+                endTransactionIfStreamBroke(risk, e);
                 throw e;
             }
         } finally {
@@ -147,20 +147,20 @@ final class Session {
         return rows == null ? new Rows(List.of(), List.of()) : rows;
     }
 
-    private Reply reply(BoundStatement statement, SqlKind kind, Risk risk, Call call, boolean begins)
+    private ReplyReader reply(BoundStatement statement, SqlKind kind, Risk risk, Call call, boolean begins)
             throws SQLException {
         if (transaction.isOpen() || kind == SqlKind.CONTROL || kind == SqlKind.SAVEPOINT && !begins) {
-            return sender.send(List.of(statement.step(When.ALWAYS), Step.TELL_IF_OUTSIDE), risk, call);
-        } else if (begins && kind != SqlKind.ALONE) {
+            return sender.send(List.of(statement.step(When.ALWAYS), Step.AUTOCOMMIT_PROBE), risk, call);
+        } else if (begins && kind != SqlKind.NO_TRANSACTION) {
             // BeginModes treats all savepoints as the same statement, whatever their names.
             String first = kind == SqlKind.SAVEPOINT ? "SAVEPOINT" : statement.sql();
-            return begin(List.of(statement.step(When.AFTER_SUCCESS), Step.TELL_IF_OUTSIDE), first, call);
+            return begin(List.of(statement.step(When.AFTER_SUCCESS), Step.AUTOCOMMIT_PROBE), first, call);
         } else if (readOnly && kind != SqlKind.READ) {
             List<Step> refusingWrites = List.of(
                     statement.step(When.AFTER_SUCCESS),
                     new Step(When.AFTER_SUCCESS, "COMMIT"),
                     new Step(When.AFTER_FAILURE, "ROLLBACK"),
-                    Step.TELL_IF_OUTSIDE);
+                    Step.AUTOCOMMIT_PROBE);
             return begin(refusingWrites, statement.sql(), call);
         }
         return sender.send(List.of(statement.step(When.ALWAYS)), risk, call);
@@ -168,7 +168,7 @@ final class Session {
 
     private Risk risk(String sql, SqlKind kind) {
         if (!transaction.isOpen()) {
-            return kind == SqlKind.WRITE || kind == SqlKind.ALONE ? Risk.DONE_AT_ONCE : Risk.NONE;
+            return kind == SqlKind.WRITE || kind == SqlKind.NO_TRANSACTION ? Risk.ATOMIC_WRITE : Risk.NONE;
         }
         boolean commits =
                 transaction.isChangedBy(kind) && SqlKind.firstWord(sql).matches("COMMIT|END|RELEASE");
@@ -176,14 +176,14 @@ final class Session {
     }
 
     /** Sends BEGIN together with the steps, and returns the reply, positioned at the first of those steps. */
-    Reply begin(List<Step> steps, String firstSql, Call call) throws SQLException {
+    ReplyReader begin(List<Step> steps, String firstSql, Call call) throws SQLException {
         boolean learns =
                 !readOnly && url.get(Property.BEGIN).equalsIgnoreCase("auto") && SqlKind.of(firstSql) != SqlKind.WRITE;
         List<Step> all = new ArrayList<>(steps.size() + 1);
-        all.add(new Step(When.ALWAYS, beginSql(learns && !habits.writesSoon(firstSql))));
+        all.add(new Step(When.ALWAYS, beginSql(learns && !beginModes.writesSoon(firstSql))));
         all.addAll(steps);
         try {
-            Reply reply = sender.send(all, Risk.NONE, call);
+            ReplyReader reply = sender.send(all, Risk.NONE, call);
             ServerError error = reply.error();
             if (error == null) {
                 transaction.begin(firstSql, learns);
@@ -199,7 +199,7 @@ final class Session {
             throw Errors.lost(String.valueOf(e.getMessage()), e);
         } finally {
             if (learns && !transaction.isOpen()) {
-                habits.forget(firstSql);
+                beginModes.forget(firstSql);
             }
         }
     }
@@ -218,7 +218,7 @@ final class Session {
      * Frees the stream for the next statement. Throws if the connection is closed or its transaction is lost: the
      * statement would run outside the transaction that the program believes is open.
      */
-    void prepare(SqlKind kind) throws SQLException {
+    void beforeStatement(SqlKind kind) throws SQLException {
         if (closed) {
             throw new SQLNonTransientConnectionException("The connection is closed.", "08003");
         }
@@ -254,7 +254,7 @@ final class Session {
      * Ends the open transaction if its stream broke. After a failed commit the program has its exception and may begin
      * the next transaction. In other cases the transaction is lost until the program rolls back.
      */
-    void loseWithStream(Risk risk, SQLException e) {
+    void endTransactionIfStreamBroke(Risk risk, SQLException e) {
         if (transaction.isOpen() && sender.stream().isNew()) {
             if (risk == Risk.COMMITS) {
                 transaction.end();
@@ -265,7 +265,7 @@ final class Session {
         }
     }
 
-    private Outcome outcome(Reply reply, IncomingRows incoming, BoundStatement statement, int wanted)
+    private Outcome outcome(ReplyReader reply, IncomingRows incoming, BoundStatement statement, int wanted)
             throws SQLException {
         SqlKind kind = SqlKind.of(statement.sql());
         boolean rowless = reply.columns().isEmpty();
@@ -306,31 +306,31 @@ final class Session {
             if (readOnly && autoCommit && !reads) {
                 throw new SQLException("The connection is read-only, and takes one statement at a time.", "25006");
             }
-            prepare(reads ? SqlKind.READ : SqlKind.WRITE);
+            beforeStatement(reads ? SqlKind.READ : SqlKind.WRITE);
             boolean wasOpen = transaction.isOpen();
             Risk risk = !transaction.isOpen()
-                    ? reads ? Risk.NONE : Risk.DONE_ONE_BY_ONE
+                    ? reads ? Risk.NONE : Risk.SEPARATE_WRITES
                     : change != null ? Risk.COMMITS : Risk.IN_TRANSACTION;
             List<Step> steps = new ArrayList<>();
             for (String statement : statements) {
                 steps.add(new Step(begins || !steps.isEmpty() ? When.AFTER_SUCCESS : When.ALWAYS, statement));
             }
-            steps.add(Step.TELL_IF_OUTSIDE);
-            Answers answers = new Answers();
+            steps.add(Step.AUTOCOMMIT_PROBE);
+            CollectedResults answers = new CollectedResults();
             try {
-                Reply reply = begins ? begin(steps, statements.get(0), call) : sender.send(steps, risk, call);
+                ReplyReader reply = begins ? begin(steps, statements.get(0), call) : sender.send(steps, risk, call);
                 transaction.willRun(reads ? SqlKind.READ : SqlKind.WRITE);
                 answers.read(reply, begins ? 1 : 0, statements.size());
             } catch (SQLException e) {
-                loseWithStream(risk, e);
+                endTransactionIfStreamBroke(risk, e);
                 throw e;
             } catch (IOException e) { // in a transaction or for reads; the answer to writes is received in full
                 SQLException failure =
                         transaction.isOpen() ? Errors.lost(String.valueOf(e.getMessage()), e) : Errors.notDone(e);
-                loseWithStream(risk, failure);
+                endTransactionIfStreamBroke(risk, failure);
                 throw failure;
             }
-            transaction.follow(!answers.outside, change, answers.failure);
+            transaction.updateFromNode(!answers.noTransaction, change, answers.failure);
             sender.settings.remember(statements.subList(0, answers.outcomes.size()), begins || wasOpen);
             if (answers.failure != null) {
                 throw Errors.of(answers.failure);
@@ -345,7 +345,7 @@ final class Session {
     List<Column> describe(String sql) throws SQLException {
         lock.lock();
         try {
-            prepare(SqlKind.READ);
+            beforeStatement(SqlKind.READ);
             Call call = call(0);
             sender.connect(risk(sql, SqlKind.READ), call);
             return sender.stream().describe(sql, call);
@@ -416,7 +416,7 @@ final class Session {
     private void commitWrites() throws SQLException {
         lock.lock();
         try {
-            prepare(SqlKind.CONTROL);
+            beforeStatement(SqlKind.CONTROL);
             try {
                 sender.commit(call(0));
             } finally {
@@ -453,7 +453,7 @@ final class Session {
         lock.lock();
         try {
             if (transaction.isOpen() && !isReading()) {
-                sender.stream().end(new Call(Deadline.in(GOODBYE_MILLIS)));
+                sender.stream().end(new Call(Deadline.in(CLOSE_TIMEOUT_MILLIS)));
             }
         } catch (IOException e) {
             // The node will end the transaction by itself.

@@ -35,7 +35,7 @@ import org.sqlite.SQLiteConnection;
  * A read-only connection. Between {@link #begin} and {@link #end} all its statements see one snapshot of the file, and
  * the session's own last_insert_rowid() and changes(). Used by one thread at a time; {@link #expire} may come from any.
  */
-final class Reader extends ProgressHandler {
+final class ReadConnection extends ProgressHandler {
 
     static final String WRITE_REFUSED = "attempt to change database via query operation";
     static final String TIMED_OUT = "query timeout";
@@ -44,7 +44,7 @@ final class Reader extends ProgressHandler {
     private static final Pattern INTEGRITY_CHECK =
             Pattern.compile("PRAGMA\\s+(main\\.)?(integrity|quick)_check\\b", Pattern.CASE_INSENSITIVE);
 
-    private static final Logger log = LoggerFactory.getLogger(Reader.class);
+    private static final Logger log = LoggerFactory.getLogger(ReadConnection.class);
 
     /** How many opcodes SQLite runs between calls of the progress handler: about a tenth of a millisecond. */
     private static final int OPCODES = 10_000;
@@ -75,11 +75,11 @@ final class Reader extends ProgressHandler {
     private @Nullable Session session;
     private Settings ofSession = Settings.NONE;
 
-    Reader(Path file, ClusterLimits limits) throws SQLException {
+    ReadConnection(Path file, ClusterLimits limits) throws SQLException {
         this(file, limits, SqliteConnections.openReader(file, limits));
     }
 
-    private Reader(Path file, ClusterLimits limits, SQLiteConnection connection) throws SQLException {
+    private ReadConnection(Path file, ClusterLimits limits, SQLiteConnection connection) throws SQLException {
         this.file = file;
         this.limits = limits;
         this.connection = connection;
@@ -110,7 +110,7 @@ final class Reader extends ProgressHandler {
     }
 
     /** Sets how long the statements may run, counted from now. */
-    void allow(Duration work) {
+    void setWorkLimit(Duration work) {
         rowSentNanos = 0;
         whyEnded = TIMED_OUT;
         deadline = Deadline.in(work);
@@ -120,7 +120,7 @@ final class Reader extends ProgressHandler {
      * Marks the reader as idle until its session's next statement. It may stay idle for the given time, or less if
      * others are waiting for a reader.
      */
-    void rest(Duration idle) {
+    void markIdle(Duration idle) {
         whyEnded = "it was idle for more than " + idle.toMillis() + " ms";
         rowSentNanos = System.nanoTime();
         deadline = Deadline.in(idle);
@@ -181,7 +181,7 @@ final class Reader extends ProgressHandler {
         session = null;
         try {
             prepared.run("ROLLBACK");
-            return !texts.isReplaced() && !settings.isWorn();
+            return !texts.isReplaced() && !settings.needsReopen();
         } catch (SQLException e) {
             return false;
         }
@@ -234,7 +234,7 @@ final class Reader extends ProgressHandler {
 
     /** Runs an integrity check on a separate connection that, unlike a reader, knows the CHECK constraints. */
     private void check(Statement statement, ResultSink sink) throws IOException, SQLException {
-        Reader checker = new Reader(file, limits, SqliteConnections.openChecker(file, limits));
+        ReadConnection checker = new ReadConnection(file, limits, SqliteConnections.openChecker(file, limits));
         try {
             setHandler(checker.connection, OPCODES, this); // it shares this reader's deadline
             checker.deadline = deadline;

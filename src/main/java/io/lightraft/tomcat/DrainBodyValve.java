@@ -15,17 +15,17 @@ import org.apache.tomcat.util.net.ApplicationBufferHandler;
  * Reads the rest of a request's body after the response, so that the connection can be reused. If that takes too long
  * the connection is closed, see {@link LingeringClose}. Tomcat itself would wait as long as the client likes.
  */
-public final class UnreadBody extends ValveBase {
+public final class DrainBodyValve extends ValveBase {
 
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private UnreadBody() {
+    private DrainBodyValve() {
         super(true);
     }
 
     /** Installs this for all requests to a port. */
     public static void install(TomcatPort port) {
-        port.context().getParent().getPipeline().addValve(new UnreadBody());
+        port.context().getParent().getPipeline().addValve(new DrainBodyValve());
         port.protocol().setLingering(true);
     }
 
@@ -50,7 +50,7 @@ public final class UnreadBody extends ValveBase {
     /** Reads and discards the rest of the body. Returns false if it didn't end in time. */
     private boolean read(Request request) {
         long start = System.nanoTime();
-        Waste waste = new Waste();
+        DiscardBuffer waste = new DiscardBuffer();
         try {
             while (System.nanoTime() - start < MAX_NANOS) {
                 if (request.getCoyoteRequest().doRead(waste) < 0) {
@@ -64,7 +64,7 @@ public final class UnreadBody extends ValveBase {
     }
 
     /** Receives the data that Tomcat's input filters read, which is then discarded. */
-    private static final class Waste implements ApplicationBufferHandler {
+    private static final class DiscardBuffer implements ApplicationBufferHandler {
 
         private ByteBuffer read = EMPTY_BUFFER;
 

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Schedules the retries of something that failed, with exponential backoff. */
-final class Retries {
+final class Backoff {
 
     private final Duration first;
     private final Duration longest;
     private Duration pause = Duration.ZERO;
     private Pause wait = Pause.NONE;
 
-    Retries(Duration first, Duration longest) {
+    Backoff(Duration first, Duration longest) {
         this.first = first;
         this.longest = longest;
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Statements that SQLite would need gigabytes to prepare, and can't be kept from it. */
 @Timeout(60)
-class QueryLimitTests {
+class SchemaChecksTests {
 
     private static final Duration SOON = Duration.ofSeconds(10);
     private static final String REFUSED = "failed -10 SQLite would need gigabytes to prepare this";
@@ -162,7 +162,7 @@ class QueryLimitTests {
         Session second = new Session();
         run(first, "BEGIN READONLY");
         run(first, "SELECT 1"); // one of the two readers is held
-        node.readers.read(new Call(second, ReadOptions.DEFAULT, Deadline.in(SOON), SOON), reader -> {
+        node.readers.read(new RequestContext(second, ReadOptions.DEFAULT, Deadline.in(SOON), SOON), reader -> {
             node.commitElsewhere("CREATE VIEW v AS SELECT 1 AS x");
             assertThat(run("INSERT INTO d VALUES(2)")).containsExactly("changed 1 1");
             return true;
