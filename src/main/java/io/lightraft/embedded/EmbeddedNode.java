@@ -218,15 +218,26 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the removal failed or its outcome is unknown
      */
     public void remove(int nodeId, Duration timeout) {
-        register(ClusterGrowth.REMOVED + nodeId, "", timeout); // first, or the leader would add it again
+        String marker = ClusterGrowth.REMOVED + nodeId;
+        boolean wasMember = isMember(nodeId);
+        boolean wasMarked = registry().containsKey(marker);
+        register(marker, "", timeout); // first, or the leader would add it again
         try {
             leaderCalls.run(LeaderCalls.Kind.REMOVE, nodeId, timeout);
         } catch (ReplicaException e) {
-            if (!(e instanceof ReplicaException.OutcomeUnknown)) {
-                register(ClusterGrowth.REMOVED + nodeId, null, timeout);
+            // The marker of another removal stays: an earlier one, or one that this node has only just learned of.
+            boolean removedByAnother = wasMarked || (wasMember && !isMember(nodeId));
+            if (!removedByAnother && !(e instanceof ReplicaException.OutcomeUnknown)) {
+                register(marker, null, timeout);
             }
             throw e;
         }
+    }
+
+    private boolean isMember(int nodeId) {
+        ReplicaStatus now = status();
+        return now != null
+                && now.members().stream().anyMatch(known -> known.member().nodeId() == nodeId);
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.cluster.Ports;
+import io.lightraft.sql.state.SqliteStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,6 +156,12 @@ class SeveralInstancesTests {
 
         nodes.get(follower).remove(other, TIMEOUT);
         await().atMost(TIMEOUT).until(() -> nodes.get(leader).status().members().size() == 2);
+        assertThatThrownBy(() -> nodes.get(leader).remove(other, TIMEOUT)).hasMessageContaining("member");
+        assertThatThrownBy(() -> nodes.get(leader).remove(7, TIMEOUT)).hasMessageContaining("member");
+        assertThat(nodes.get(leader).part(SqliteStateMachine.class).registry())
+                .as("a refused removal changes nothing, so the leader doesn't add the node again")
+                .containsKey(ClusterGrowth.REMOVED + other)
+                .doesNotContainKey(ClusterGrowth.REMOVED + 7);
         assertThatThrownBy(() -> nodes.get(follower).lead(other, TIMEOUT)).hasMessageContaining("is no voter");
 
         nodes.get(follower).lead(follower, TIMEOUT);
