@@ -113,6 +113,8 @@ final class Sender {
             while (reply.nextStep()) {
                 // Errors are not checked: these PRAGMAs have succeeded before.
             }
+            // The end of that reply has released the connection, and the call's own request is still to come.
+            stream.connect(true, call);
         }
     }
 

@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.sql.BatchUpdateException;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -471,6 +473,31 @@ class JdbcTests {
         connection.abort(Runnable::run);
         query.join();
         assertThat(connection.isClosed()).isTrue();
+    }
+
+    /** Such a statement is not the first request of its call: the settings are sent before it. */
+    @Test
+    @Timeout(60)
+    void theFirstStatementOnAStreamWithSettingsCanBeCancelledAndAborted() throws Exception {
+        for (boolean aborts : new boolean[] {false, true}) {
+            try (Connection other = connect("?foreign_keys=off");
+                    Statement endless = other.createStatement()) {
+                endless.setQueryTimeout(15);
+                FutureTask<ResultSet> query = new FutureTask<>(() -> endless.executeQuery(
+                        "WITH RECURSIVE c(x) AS (VALUES(1) UNION ALL SELECT x + 1 FROM c) SELECT max(x) FROM c"));
+                Thread thread = new Thread(query);
+                thread.start();
+                await().until(
+                                () -> Arrays.toString(thread.getStackTrace()),
+                                stack -> stack.contains("Sender.send") && !stack.contains("Sender.connect"));
+                if (aborts) {
+                    other.abort(Runnable::run);
+                } else {
+                    endless.cancel();
+                }
+                assertThatThrownBy(query::get).cause().hasMessage("The statement was cancelled.");
+            }
+        }
     }
 
     /** As a pool does when it closes. Its node would keep the write lock for a while. */

@@ -14,7 +14,6 @@ public final class Call {
 
     private static final Closeable NOTHING = () -> {};
     private static final Closeable CANCELLED = () -> {};
-    private static final Closeable DONE = () -> {};
 
     private final Deadline deadline;
     private final AtomicReference<Closeable> connection = new AtomicReference<>(NOTHING);
@@ -30,11 +29,11 @@ public final class Call {
         return deadline;
     }
 
-    /** Cancels the call, unless its answer has already arrived. May be called from any thread. */
+    /** Cancels the request that is running, if any, and all later ones of this call. May be called from any thread. */
     public void cancel() {
         cancelling.lock();
         try {
-            connection.getAndUpdate(now -> now == DONE ? DONE : CANCELLED).close();
+            connection.getAndSet(CANCELLED).close();
         } catch (IOException e) {
             // The thread that reads from the connection will notice.
         } finally {
@@ -53,11 +52,11 @@ public final class Call {
         }
     }
 
-    /** Marks the call as done, so that it can no longer be cancelled. */
-    void markDone() {
+    /** Records that the answer is complete. Cancelling leaves the connection open, until {@link #runsOn} follows. */
+    void markAnswered() {
         cancelling.lock();
         try {
-            connection.getAndUpdate(now -> now == CANCELLED ? now : DONE);
+            connection.getAndUpdate(now -> now == CANCELLED ? now : NOTHING);
         } finally {
             cancelling.unlock();
         }

@@ -24,8 +24,8 @@ public interface HranaStream extends Closeable {
     /**
      * Makes sure that there is a node to send to, and switches to another node if necessary.
      *
-     * @param continuesTransaction whether the stream is in a transaction and so must be continued. If not, a new stream may begin,
-     *     since the old node may have restarted and lost its streams.
+     * @param continuesTransaction whether the stream must be continued, as in a transaction. If not, a new stream may
+     *     begin, since the old node may have restarted and lost its streams.
      * @throws NodeException if no node can be reached
      */
     void connect(boolean continuesTransaction, Call call) throws IOException;

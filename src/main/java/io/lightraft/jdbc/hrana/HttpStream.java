@@ -68,7 +68,7 @@ final class HttpStream implements HranaStream {
             throw refusal;
         }
         loginChecked = true;
-        call.markDone();
+        call.markAnswered();
     }
 
     /** Sends a GET and returns the node's refusal, or null if it answers OK. The stream continues in either case. */
@@ -123,7 +123,7 @@ final class HttpStream implements HranaStream {
                         .string(sql)
                         .raw("}"),
                 call);
-        call.markDone();
+        call.markAnswered();
         Map<?, ?> answer = (Map<?, ?>) results.get(0);
         if (answer.get("error") != null) {
             throw new RefusedException(OK, ServerError.of(answer.get("error")));

@@ -55,7 +55,7 @@ final class LocalStream implements HranaStream {
     @Override
     public void check(boolean continuesTransaction, Call call) throws IOException {
         awaitReady(call);
-        call.markDone();
+        call.markAnswered();
     }
 
     private LocalNode.Session session() throws NodeException {

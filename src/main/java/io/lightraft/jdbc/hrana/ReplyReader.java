@@ -77,7 +77,7 @@ public abstract class ReplyReader {
                 inStep = part == Part.BEGIN;
                 if (part == Part.END_OF_REPLY) {
                     ended = true;
-                    call.markDone();
+                    call.markAnswered();
                 } else if (part != Part.OTHER) {
                     return true;
                 }
@@ -150,7 +150,7 @@ public abstract class ReplyReader {
             ended = true;
             inStep = false;
             stream.close();
-            call.markDone();
+            call.markAnswered();
         }
     }
 }
