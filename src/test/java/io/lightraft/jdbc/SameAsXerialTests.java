@@ -130,10 +130,13 @@ class SameAsXerialTests {
             }
         }
         assertThat(different)
-                .as("xerial's driver cuts what is too large, and this one says so")
+                .as("xerial's driver cuts what is too large, and ignores the exponent in a text")
                 .containsExactlyInAnyOrder(
                         "getLong of 1e20: fails, not Long 9223372036854775807",
-                        "getLong of 9e999: fails, not Long 9223372036854775807");
+                        "getLong of 9e999: fails, not Long 9223372036854775807",
+                        "getLong of '1e3': Long 1000, not Long 1",
+                        "getInt of '1e3': Integer 1000, not Integer 1",
+                        "getShort of '1e3': Short 1000, not Short 1");
     }
 
     /** A table's columns can be written to, though not by a result: tools that edit rows ask for it. */

@@ -78,7 +78,7 @@ public final class Parameters {
                                 || value instanceof BigDecimal
                                 || value instanceof Double
                                 || value instanceof Float
-                        ? (Object) Values.integer(toSqlite(value, moments, null), Long.MIN_VALUE, Long.MAX_VALUE)
+                        ? integer(toSqlite(value, moments, null))
                         : toSqlite(value, moments, null);
             case java.sql.Types.REAL, java.sql.Types.FLOAT, java.sql.Types.DOUBLE ->
                 value instanceof String || value instanceof Number
@@ -89,6 +89,13 @@ public final class Parameters {
                 value instanceof Number || value instanceof Boolean ? value.toString() : toSqlite(value, moments, null);
             default -> toSqlite(value, moments, null);
         };
+    }
+
+    private static @Nullable Object integer(@Nullable Object value) throws SQLException {
+        if (value instanceof Double real && real.isNaN()) {
+            return null;
+        }
+        return Values.integer(value, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     /** Reads at most {@code length} bytes from a stream. */

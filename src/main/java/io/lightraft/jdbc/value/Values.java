@@ -69,14 +69,26 @@ public final class Values {
         return digits.lookingAt() ? Double.parseDouble(digits.group(1)) : 0;
     }
 
-    /** Converts a value to an integer, dropping any fraction. Text gives the integer that it begins with, or 0. */
+    /**
+     * Converts a value to an integer, dropping any fraction. Text that is a number counts with its exponent, unlike in
+     * SQLite, because a BigDecimal is written that way. Other text gives the integer that it begins with, or 0.
+     */
     private static BigInteger whole(@Nullable Object value) {
         if (value instanceof Double real) {
             return new BigDecimal(real.isInfinite() ? Math.copySign(Double.MAX_VALUE, real) : real).toBigInteger();
-        } else if (value instanceof Long number) {
-            return BigInteger.valueOf(number);
+        } else if (value instanceof Long integer) {
+            return BigInteger.valueOf(integer);
         }
-        Matcher digits = INTEGER.matcher(value == null ? "" : text(value));
+        String text = value == null ? "" : text(value);
+        Matcher number = REAL.matcher(text.stripTrailing());
+        if (number.matches()) {
+            // With an extreme exponent, the exact value would take minutes to compute.
+            double roughly = Double.parseDouble(number.group(1));
+            return roughly == 0 || Double.isInfinite(roughly)
+                    ? whole(roughly)
+                    : new BigDecimal(number.group(1)).toBigInteger();
+        }
+        Matcher digits = INTEGER.matcher(text);
         return digits.lookingAt() ? new BigInteger(digits.group(1)) : BigInteger.ZERO;
     }
 
