@@ -19,7 +19,7 @@ enum SqlKind {
     static SqlKind of(String sql) {
         String first = firstWord(sql);
         return switch (first) {
-            case "WITH" -> ofWord(verbBehindWith(sql));
+            case "WITH" -> ofWord(verbAfterWith(sql));
             case "ROLLBACK" -> namesSavepoint(sql) ? SAVEPOINT : CONTROL;
             default -> ofWord(first);
         };
@@ -61,15 +61,17 @@ enum SqlKind {
     }
 
     /** Returns the first verb outside parentheses: DELETE for {@code WITH x AS (SELECT …) DELETE …}. */
-    private static String verbBehindWith(String sql) {
+    private static String verbAfterWith(String sql) {
         SqlScanner scanner = new SqlScanner(sql);
         int depth = 0;
+        boolean afterParenthesis = false; // elsewhere, REPLACE may be the name of a table
         while (scanner.next()) {
             depth += scanner.first() == '(' ? 1 : scanner.first() == ')' ? -1 : 0;
-            String word = depth == 0 ? scanner.word() : "";
+            String word = depth == 0 && afterParenthesis ? scanner.word() : "";
             if (word.matches("SELECT|VALUES|INSERT|REPLACE|UPDATE|DELETE")) {
                 return word;
             }
+            afterParenthesis = scanner.first() == ')';
         }
         return "";
     }

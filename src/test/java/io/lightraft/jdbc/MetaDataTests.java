@@ -189,4 +189,47 @@ class MetaDataTests {
         ours.setReadOnly(false);
         ours.setAutoCommit(true);
     }
+
+    @Test
+    void keywordsThatSqliteAllowsAsNamesAreTakenForNames() throws Exception {
+        String keywords = "abort action after always analyze asc attach before begin by cascade cast column conflict"
+                + " current database deferred desc detach do each end exclude exclusive explain fail first following"
+                + " for generated glob groups if ignore immediate initially instead key last like match materialized"
+                + " no nulls of offset others partition plan pragma preceding query raise range recursive regexp"
+                + " reindex release rename replace restrict rollback row rows savepoint temp ties trigger unbounded"
+                + " vacuum view virtual with without";
+        for (String name : keywords.split(" ", -1)) {
+            assertThat(keysOf("@ INT CONSTRAINT @ PRIMARY KEY, b CONSTRAINT @ REFERENCES @".replace("@", name)))
+                    .contains("PK_NAME=" + name, "FK_NAME=" + name, "DEFERRABILITY=7");
+            assertThat(SqlKind.of("WITH @ AS (VALUES(1)) SELECT * FROM @".replace("@", name)))
+                    .as(name)
+                    .isEqualTo(SqlKind.READ);
+        }
+    }
+
+    @Test
+    void aForeignKeyIsDeferredOnlyWhereSqliteDefersIt() throws Exception {
+        assertThat(keysOf("a REFERENCES p DEFERRABLE INITIALLY DEFERRED")).contains("DEFERRABILITY=5");
+        for (String columns : List.of(
+                "a REFERENCES p NOT DEFERRABLE INITIALLY DEFERRED",
+                "a REFERENCES p, initially deferred",
+                "a PRIMARY KEY DEFERRABLE INITIALLY DEFERRED, b REFERENCES p")) {
+            assertThat(keysOf(columns)).as(columns).contains("DEFERRABILITY=7");
+        }
+    }
+
+    /** The columns and keys of a table, which is gone afterwards. */
+    private static String keysOf(String columns) throws SQLException {
+        ours.setAutoCommit(false);
+        try (Statement statement = ours.createStatement()) {
+            statement.execute("CREATE TABLE keyed(" + columns + ")");
+            DatabaseMetaData database = ours.getMetaData();
+            return show(database.getColumns(null, null, "keyed", null), List.of())
+                    + show(database.getPrimaryKeys(null, null, "keyed"), List.of())
+                    + show(database.getImportedKeys(null, null, "keyed"), List.of());
+        } finally {
+            ours.rollback();
+            ours.setAutoCommit(true);
+        }
+    }
 }

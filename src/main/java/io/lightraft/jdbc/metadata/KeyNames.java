@@ -51,9 +51,12 @@ final class KeyNames {
             case "REFERENCES" -> foreignKeys.add(new ForeignKey(name, false));
             case "PRIMARY" -> primaryKey = name;
             case "AUTOINCREMENT" -> autoIncrement = true;
-            case "DEFERRED" -> {
+            case "DEFERRABLE" -> {
+                // DEFERRED alone proves nothing: unlike DEFERRABLE, SQLite allows it as a name.
                 int last = foreignKeys.size() - 1;
-                foreignKeys.set(last, new ForeignKey(foreignKeys.get(last).name(), true));
+                if (last >= 0 && !before.equals("NOT") && scanner.isFollowedBy("INITIALLY", "DEFERRED")) {
+                    foreignKeys.set(last, new ForeignKey(foreignKeys.get(last).name(), true));
+                }
             }
             case ",", "NOT", "NULL", "UNIQUE", "CHECK", "DEFAULT", "COLLATE", "GENERATED" -> {}
             default -> {
