@@ -92,26 +92,50 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
 
     /** Reads a column's value as an instant. Returns null for NULL and for empty text. */
     public @Nullable Instant instant(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
-        if (value instanceof Long millis) {
+        if (value == null || value.equals("")) {
+            return null;
+        } else if (value instanceof Long millis) {
             return Instant.ofEpochMilli(millis);
+        } else if (value instanceof Double days) {
+            return ofJulianDay(days);
         }
-        LocalDateTime local = dateTime(value);
-        return local == null
-                ? null
-                : local.atZone(calendar == null ? zone : calendar.getTimeZone().toZoneId())
-                        .toInstant();
+        DateTimeText text = parse(value);
+        ZoneOffset offset = text.offset();
+        return text.local().atZone(offset == null ? zoneOf(calendar) : offset).toInstant();
     }
 
     /** Reads a column's value as a date and time without a zone. Returns null for NULL and for empty text. */
     public @Nullable LocalDateTime dateTime(@Nullable Object value) throws SQLException {
+        return dateTime(value, null);
+    }
+
+    private @Nullable LocalDateTime dateTime(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         if (value == null || value.equals("")) {
             return null;
         } else if (value instanceof Long millis) {
             return Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()).toLocalDateTime();
         } else if (value instanceof Double days) {
-            long millis = Math.round((days - JULIAN_DAY_OF_1970) * MILLIS_OF_DAY);
-            return Instant.ofEpochMilli(millis).atZone(ZoneOffset.UTC).toLocalDateTime();
+            return LocalDateTime.ofInstant(ofJulianDay(days), ZoneOffset.UTC); // as SQLite's datetime() shows it
         }
+        DateTimeText text = parse(value);
+        ZoneOffset offset = text.offset();
+        return offset == null
+                ? text.local()
+                : LocalDateTime.ofInstant(text.local().toInstant(offset), zoneOf(calendar));
+    }
+
+    private ZoneId zoneOf(@Nullable Calendar calendar) {
+        return calendar == null ? zone : calendar.getTimeZone().toZoneId();
+    }
+
+    private static Instant ofJulianDay(double days) {
+        return Instant.ofEpochMilli(Math.round((days - JULIAN_DAY_OF_1970) * MILLIS_OF_DAY));
+    }
+
+    /** What a text says. The offset is null if it has none. */
+    private record DateTimeText(LocalDateTime local, @Nullable ZoneOffset offset) {}
+
+    private static DateTimeText parse(Object value) throws SQLException {
         String text = Values.text(value).strip();
         Matcher parts = TEXT.matcher(text);
         try {
@@ -119,11 +143,7 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
                 LocalDateTime local = LocalDateTime.of(
                         parts.group(1) == null ? LocalDate.EPOCH : LocalDate.parse(parts.group(1)),
                         parts.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(2)));
-                return parts.group(3) == null
-                        ? local
-                        : local.atOffset(ZoneOffset.of(parts.group(3)))
-                                .atZoneSameInstant(zone)
-                                .toLocalDateTime();
+                return new DateTimeText(local, parts.group(3) == null ? null : ZoneOffset.of(parts.group(3)));
             }
         } catch (DateTimeException e) {
             // reported below
@@ -140,7 +160,7 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
         if (value instanceof Long millis) {
             return new java.sql.Date(millis);
         }
-        LocalDateTime local = dateTime(value);
+        LocalDateTime local = dateTime(value, calendar);
         if (local == null) {
             return null;
         }
@@ -154,7 +174,7 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
         if (value instanceof Long millis) {
             return new Time(millis);
         }
-        LocalDateTime local = dateTime(value);
+        LocalDateTime local = dateTime(value, calendar);
         return local == null ? null : new Time(millis(local.toLocalTime().atDate(LocalDate.EPOCH), calendar));
     }
 

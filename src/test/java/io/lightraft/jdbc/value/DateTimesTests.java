@@ -14,6 +14,7 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Calendar;
 import java.util.List;
 import java.util.TimeZone;
 import org.junit.jupiter.api.AfterEach;
@@ -106,5 +107,30 @@ class DateTimesTests {
         assertThat(TEXT.instant("", null)).isNull();
         assertThatThrownBy(() -> TEXT.instant("yesterday", null)).isInstanceOf(SQLDataException.class);
         assertThatThrownBy(() -> TEXT.instant("2026-13-01", null)).isInstanceOf(SQLDataException.class);
+    }
+
+    /** The clocks of Vienna show this time twice. */
+    @Test
+    void aValueThatIsAnInstantIsTheSameInEveryZone() throws SQLException {
+        Instant instant = Instant.parse("2026-10-25T01:30:00Z");
+        for (Object same :
+                List.of("2026-10-25 01:30:00Z", "2026-10-25T02:30+01:00", instant.toEpochMilli(), 2461338.5625)) {
+            for (String zone : List.of("UTC", "Europe/Vienna", "America/New_York")) {
+                assertThat(new DateTimes(ZoneId.of(zone), false).instant(same, null))
+                        .as("%s with zone=%s", same, zone)
+                        .isEqualTo(instant);
+                assertThat(TEXT.timestamp(same, Calendar.getInstance(TimeZone.getTimeZone(zone))))
+                        .as("%s with a calendar of %s", same, zone)
+                        .isEqualTo(Timestamp.from(instant));
+            }
+        }
+    }
+
+    @Test
+    void aCalendarGivesItsZoneOnlyToTextThatHasNone() throws SQLException {
+        Calendar newYork = Calendar.getInstance(TimeZone.getTimeZone("America/New_York"));
+        assertThat(TEXT.instant("2026-01-01 12:00:00", newYork)).isEqualTo("2026-01-01T17:00:00Z");
+        assertThat(TEXT.time("12:00:00Z", newYork)).isEqualTo(TEXT.time("07:00:00", newYork));
+        assertThat(TEXT.date("2026-01-01 02:00:00Z", newYork)).isEqualTo(TEXT.date("2025-12-31", newYork));
     }
 }
