@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -67,7 +66,7 @@ final class ConnectionUrl {
             }
         }
         for (Map.Entry<Property, String> value : values.entrySet()) {
-            value.getKey().check(value.getValue());
+            value.setValue(value.getKey().normalize(value.getValue()));
         }
         this.zone = zone(get(Property.ZONE));
         this.cluster = new ClusterAddress(
@@ -184,7 +183,7 @@ final class ConnectionUrl {
     }
 
     boolean isOn(Property property) {
-        return get(property).toLowerCase(Locale.ROOT).matches("true|on|yes|1");
+        return get(property).matches("true|on");
     }
 
     long number(Property property) {

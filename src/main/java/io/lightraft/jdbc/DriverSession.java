@@ -178,7 +178,7 @@ final class DriverSession {
     /** Sends BEGIN together with the steps, and returns the reply, positioned at the first of those steps. */
     ReplyReader begin(List<Step> steps, String firstSql, Call call) throws SQLException {
         boolean learns =
-                !readOnly && url.get(Property.BEGIN).equalsIgnoreCase("auto") && SqlKind.of(firstSql) != SqlKind.WRITE;
+                !readOnly && url.get(Property.BEGIN).equals("auto") && SqlKind.of(firstSql) != SqlKind.WRITE;
         List<Step> all = new ArrayList<>(steps.size() + 1);
         all.add(new Step(When.ALWAYS, beginSql(learns && !beginModes.writesSoon(firstSql))));
         all.addAll(steps);
@@ -208,7 +208,7 @@ final class DriverSession {
         String how = url.get(Property.BEGIN);
         if (readOnly) {
             return "BEGIN READONLY";
-        } else if (how.equalsIgnoreCase("auto")) {
+        } else if (how.equals("auto")) {
             return onlyReads ? "BEGIN DEFERRED" : "BEGIN IMMEDIATE";
         }
         return "BEGIN " + how.toUpperCase(Locale.ROOT);

@@ -68,13 +68,19 @@ enum Property {
         return defaultValue;
     }
 
-    void check(String value) throws SQLException {
-        if (!pattern.isEmpty() && !value.toLowerCase(Locale.ROOT).matches(pattern)) {
+    /** Checks a value, and returns it in the one spelling that the driver compares with. */
+    String normalize(String value) throws SQLException {
+        if (pattern.isEmpty()) {
+            return value;
+        }
+        String lowerCase = value.toLowerCase(Locale.ROOT);
+        if (!lowerCase.matches(pattern)) {
             throw ConnectionUrl.invalid("The property " + key() + " is '" + value + "'. "
                     + (choices().length == 0
                             ? "It has to be a number of milliseconds"
                             : "It has to be " + pattern.replace("|", " or ")));
         }
+        return lowerCase;
     }
 
     private String[] choices() {
