@@ -13,8 +13,8 @@ enum Property {
     TOKEN("", "", "token to log in with, instead of a name"),
     TLS("false", "true|false", "encrypted connections, where Java trusts who signed the nodes' certificates"),
     CA("", "", "a PEM file with the certificates to trust; means TLS"),
-    CONNECT_TIMEOUT("5000", "[1-9][0-9]{0,8}", "milliseconds to wait for a node's first sign of life"),
-    SOCKET_TIMEOUT("0", "[0-9]{1,9}", "milliseconds to wait for the answer to a statement; 0 for as long as it takes"),
+    CONNECT_TIMEOUT("5000", "", "how long to wait for a node's first sign of life: 5s, or milliseconds"),
+    SOCKET_TIMEOUT("0", "", "how long to wait for the answer to a statement: 5s, or milliseconds; 0 for no limit"),
     BEGIN(
             "auto",
             "auto|immediate|deferred",
@@ -29,17 +29,17 @@ enum Property {
     FOREIGN_KEYS("on", "on|off|true|false", "whether foreign keys are enforced");
 
     private final String defaultValue;
-    private final String pattern;
+    private final String choices;
     private final String description;
 
     /**
      * Defines a property.
      *
-     * @param pattern a regular expression for the valid values, or empty to allow any
+     * @param choices the valid values, separated by {@code |}, or empty if there is no such list
      */
-    Property(String defaultValue, String pattern, String description) {
+    Property(String defaultValue, String choices, String description) {
         this.defaultValue = defaultValue;
-        this.pattern = pattern;
+        this.choices = choices;
         this.description = description;
     }
 
@@ -68,29 +68,33 @@ enum Property {
         return defaultValue;
     }
 
-    /** Checks a value, and returns it in the one spelling that the driver compares with. */
+    /** Checks a value, and returns it in one spelling: a choice in lower case, a timeout in milliseconds. */
     String normalize(String value) throws SQLException {
-        if (pattern.isEmpty()) {
+        if (this == CONNECT_TIMEOUT || this == SOCKET_TIMEOUT) {
+            Integer millis = TimeoutText.millis(value);
+            int least = this == CONNECT_TIMEOUT ? 1 : 0;
+            if (millis == null || millis < least) {
+                throw invalid(value, "a duration such as 5s, or a number of milliseconds, from " + least + "ms to 24d");
+            }
+            return millis.toString();
+        } else if (choices.isEmpty()) {
             return value;
         }
-        String lowerCase = value.toLowerCase(Locale.ROOT);
-        if (!lowerCase.matches(pattern)) {
-            throw ConnectionUrl.invalid("The property " + key() + " is '" + value + "'. "
-                    + (choices().length == 0
-                            ? "It has to be a number of milliseconds"
-                            : "It has to be " + pattern.replace("|", " or ")));
+        String choice = value.toLowerCase(Locale.ROOT);
+        if (!choice.matches(choices)) {
+            throw invalid(value, choices.replace("|", " or "));
         }
-        return lowerCase;
+        return choice;
     }
 
-    private String[] choices() {
-        return pattern.indexOf('|') < 0 ? new String[0] : pattern.split("\\|");
+    private SQLException invalid(String value, String expected) {
+        return ConnectionUrl.invalid("The property " + key() + " is '" + value + "'. It has to be " + expected);
     }
 
     DriverPropertyInfo info(String value) {
         DriverPropertyInfo info = new DriverPropertyInfo(key(), value);
         info.description = description;
-        info.choices = choices().length == 0 ? null : choices();
+        info.choices = choices.isEmpty() ? null : choices.split("\\|");
         return info;
     }
 }

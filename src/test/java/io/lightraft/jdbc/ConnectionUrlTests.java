@@ -1,8 +1,12 @@
 package io.lightraft.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.server.DurationText;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -25,5 +29,41 @@ class ConnectionUrlTests {
         }
         assertThat(url(Property.DATES, "MILLIS").writesMillis()).isTrue();
         assertThat(url(Property.PASSWORD, "Secret").get(Property.PASSWORD)).isEqualTo("Secret");
+    }
+
+    /** The driver can't use the server's class, so this holds the two grammars equal. */
+    @Test
+    void timeoutsTakeTheDurationsThatTheServerTakes() throws SQLException {
+        List<String> units = List.of(
+                "ns", "us", "\u00b5s", "\u03bcs", "ms", "s", "S", "m", "h", "d", "w", "sec", " s", "m30s", "m3");
+        for (String number : List.of("5", "+5", "-5", "1.5", ".5", "2.", "2000000", "1e3", "1,5", "")) {
+            for (String unit : units) {
+                String text = number + unit;
+                Duration server = DurationText.parseOrSeconds(text);
+                for (Property property : List.of(Property.CONNECT_TIMEOUT, Property.SOCKET_TIMEOUT)) {
+                    if (server == null
+                            || server.isNegative()
+                            || server.toMillis() > Integer.MAX_VALUE
+                            || (server.isZero() && property == Property.CONNECT_TIMEOUT)) {
+                        assertThatThrownBy(() -> url(property, text)).as(text).hasMessageContaining("5s");
+                    } else {
+                        assertThat(url(property, text).number(property))
+                                .as("%s, rounded up", text)
+                                .isEqualTo(server.plusNanos(999_999).toMillis());
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void aBareNumberIsMillisecondsAndOnlyAStatementMayWaitWithoutLimit() throws SQLException {
+        assertThat(url(Property.CONNECT_TIMEOUT, "500").number(Property.CONNECT_TIMEOUT))
+                .isEqualTo(500);
+        for (String zero : List.of("0", "0s")) {
+            assertThat(url(Property.SOCKET_TIMEOUT, zero).number(Property.SOCKET_TIMEOUT))
+                    .isZero();
+            assertThatThrownBy(() -> url(Property.CONNECT_TIMEOUT, zero)).hasMessageContaining("connectTimeout");
+        }
     }
 }
