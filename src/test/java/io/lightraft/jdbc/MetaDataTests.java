@@ -95,7 +95,29 @@ class MetaDataTests {
                         "getDriverMajorVersion",
                         "getDriverMinorVersion",
                         "getURL",
-                        "usesLocalFiles");
+                        "usesLocalFiles",
+                        // Theirs says that NULL is sorted high, and also first in either direction. It is neither.
+                        "nullsAreSortedHigh",
+                        "nullsAreSortedLow",
+                        "nullsAreSortedAtStart");
+    }
+
+    @Test
+    void nullsAreSortedAsItSays() throws Exception {
+        boolean firstUp = nullComesFirst("ASC");
+        boolean firstDown = nullComesFirst("DESC");
+        DatabaseMetaData database = ours.getMetaData();
+        assertThat(database.nullsAreSortedLow()).isEqualTo(firstUp && !firstDown);
+        assertThat(database.nullsAreSortedHigh()).isEqualTo(!firstUp && firstDown);
+        assertThat(database.nullsAreSortedAtStart()).isEqualTo(firstUp && firstDown);
+        assertThat(database.nullsAreSortedAtEnd()).isEqualTo(!firstUp && !firstDown);
+    }
+
+    private static boolean nullComesFirst(String direction) throws SQLException {
+        try (Statement statement = ours.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT 1 UNION SELECT NULL ORDER BY 1 " + direction)) {
+            return rows.next() && rows.getObject(1) == null;
+        }
     }
 
     private interface Question {

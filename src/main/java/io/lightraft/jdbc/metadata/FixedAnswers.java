@@ -281,17 +281,17 @@ abstract class FixedAnswers extends SupportedSql {
 
     @Override
     public boolean nullsAreSortedAtStart() {
-        return true;
+        return false;
     }
 
     @Override
     public boolean nullsAreSortedHigh() {
-        return true;
+        return false;
     }
 
     @Override
     public boolean nullsAreSortedLow() {
-        return false;
+        return true;
     }
 
     @Override
