@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -77,10 +78,9 @@ public final class LightraftEndpoint {
                 case "verify" ->
                     new WebEndpointResponse<>(
                             verified(part(Database.class).commands().hashContent(TIMEOUT)));
-                case "leader", "remove", "add" ->
-                    nodeId == null
-                            ? refusal(400, "name the node that it is about: {\"nodeId\": 1}")
-                            : changeMembership(operation, nodeId);
+                case "leader" -> onNode(operation, nodeId, node::lead);
+                case "remove" -> onNode(operation, nodeId, node::remove);
+                case "add" -> onNode(operation, nodeId, node::add);
                 case "skip", "allow" ->
                     index == null
                             ? refusal(400, "name the entry that it is about: {\"index\": 17}")
@@ -110,12 +110,12 @@ public final class LightraftEndpoint {
         return part;
     }
 
-    private WebEndpointResponse<Map<String, @Nullable Object>> changeMembership(String operation, int nodeId) {
-        switch (operation) {
-            case "leader" -> node.lead(nodeId, TIMEOUT);
-            case "remove" -> node.remove(nodeId, TIMEOUT);
-            default -> node.add(nodeId, TIMEOUT);
+    private static WebEndpointResponse<Map<String, @Nullable Object>> onNode(
+            String operation, @Nullable Integer nodeId, BiConsumer<Integer, Duration> action) {
+        if (nodeId == null) {
+            return refusal(400, "name the node that it is about: {\"nodeId\": 1}");
         }
+        action.accept(nodeId, TIMEOUT);
         return new WebEndpointResponse<>(Map.of("done", operation, "nodeId", nodeId));
     }
 
