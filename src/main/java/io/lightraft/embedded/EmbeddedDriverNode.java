@@ -58,7 +58,7 @@ final class EmbeddedDriverNode implements LocalNode {
         if (anew) {
             readiness.invalidate();
         }
-        return readiness.await(deadline);
+        return readiness.await(Duration.ofMillis(deadline.remainingMillis()));
     }
 
     @Override

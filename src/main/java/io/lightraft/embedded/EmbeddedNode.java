@@ -4,8 +4,8 @@ import io.lightraft.app.Node;
 import io.lightraft.app.NodeOptions;
 import io.lightraft.config.StartupException;
 import io.lightraft.jdbc.EmbeddedDataSource;
-import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.node.Replica;
+import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
@@ -173,15 +173,15 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     private void awaitLeader() {
-        long end = System.nanoTime() + startTimeout.toNanos();
+        Deadline deadline = Deadline.in(startTimeout);
         while (true) {
-            long left = Duration.ofNanos(end - System.nanoTime()).toMillis();
-            String impediment = readiness.await(Deadline.in(Math.max(1, Math.min(left, LOG_INTERVAL.toMillis()))));
+            Duration left = deadline.remaining();
+            String impediment = readiness.await(left.compareTo(LOG_INTERVAL) < 0 ? left : LOG_INTERVAL);
             if (impediment == null) {
                 return;
             }
             ReplicaStatus now = status();
-            if (left <= 0 || now == null || now.failure() != null) {
+            if (deadline.hasPassed() || now == null || now.failure() != null) {
                 throw new StartupException("there is no cluster to work with after " + startTimeout.toSeconds() + " s: "
                         + impediment + ". lightraft.start-timeout sets how long to wait");
             }

@@ -1,8 +1,9 @@
 package io.lightraft.embedded;
 
-import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -41,10 +42,11 @@ final class NodeReadiness {
      * @return null if the node is ready, otherwise the reason why not
      */
     @Nullable
-    String await(Deadline deadline) {
+    String await(Duration timeout) {
         if (System.nanoTime() - readyNanos < TRUST_NANOS) {
             return null;
         }
+        Deadline deadline = Deadline.in(timeout);
         while (true) {
             ReplicaStatus now = status.get();
             if (now != null && now.ready()) {
