@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A lock that one instance of the application holds at a time, built on the cluster's registry. It is Lamport's bakery
- * algorithm: each instance takes a number above all others, and waits for the instances with lower numbers.
+ * The schema lock, which one instance of the application holds at a time. It is Lamport's bakery algorithm on the
+ * cluster's registry: each instance takes a number above all others, and waits for those with lower numbers.
  *
  * <p>An instance that holds or awaits the lock rewrites its registry entry every two seconds, as a heartbeat. Another
  * instance counts as dead, and is skipped, if its entry stays the same while this instance writes several heartbeats.
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class ClusterLock {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterLock.class);
-    /** The registry prefix for a node that holds or awaits the lock. The node's index follows it. */
+    /** The registry prefix for a node that holds or awaits the lock, before its index. All releases must share it. */
     static final String PREFIX = "turn/";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -73,7 +73,7 @@ final class ClusterLock {
             number = 1 + highest();
             write();
             acquire();
-            beats = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(node, "turn"));
+            beats = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(node, "schema-lock"));
             RepeatedTask.start(beats, this::stayAlive, beatMillis, beatMillis);
         } catch (RuntimeException e) {
             holders--;
@@ -99,7 +99,7 @@ final class ClusterLock {
         try {
             registrar.register(PREFIX + node, null, TIMEOUT);
         } catch (ReplicaException e) {
-            log.debug("others will wait a little longer", e);
+            log.debug("could not release the schema lock; the other instances will wait until it expires", e);
         }
     }
 
@@ -109,7 +109,7 @@ final class ClusterLock {
                 write();
             }
         } catch (ReplicaException e) {
-            log.debug("no leader takes the sign of life", e);
+            log.debug("could not renew the schema lock", e);
         }
     }
 
@@ -167,7 +167,7 @@ final class ClusterLock {
         return beat - silence.sinceBeat >= MAX_MISSED_HEARTBEATS;
     }
 
-    /** Returns another live node whose turn comes before this one's, or null if there is none. */
+    /** Returns another live node that gets the lock before this one, or null if there is none. */
     private @Nullable Integer before(Map<Integer, Silence> silent) {
         for (Map.Entry<Integer, String> other : others().entrySet()) {
             Silence known = silent.get(other.getKey());

@@ -50,7 +50,7 @@ public class LightraftAutoConfiguration {
     }
 
     @Bean
-    static SchemaChangeLock lightraftSchemaChangesInTurn(
+    static SchemaChangeLock lightraftSchemaChangeLock(
             ConfigurableListableBeanFactory beans, Environment environment) {
         return new SchemaChangeLock(beans, environment);
     }
