@@ -108,7 +108,7 @@ final class EmbeddedDriverNode implements LocalNode {
 
     private static List<Column> columns(List<io.lightraft.sql.command.Column> columns) {
         return columns.stream()
-                .map(column -> new Column(column.name(), column.declaredType(), column.table(), null))
+                .map(column -> new Column(column.name(), column.declaredType(), column.table()))
                 .toList();
     }
 

@@ -8,21 +8,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param declaredType the type as written in CREATE TABLE, or null for an expression
  * @param table the table that the column comes from, or null for an expression or if the node doesn't say
- * @param source the column's name in that table
  */
-public record Column(
-        String name,
-        @Nullable String declaredType,
-        @Nullable String table,
-        @Nullable String source) {
+public record Column(String name, @Nullable String declaredType, @Nullable String table) {
 
     public Column(String name, @Nullable String declaredType) {
-        this(name, declaredType, null, null);
+        this(name, declaredType, null);
     }
 
     static Column of(Map<?, ?> json) {
         String name = text(json, "name");
-        return new Column(name == null ? "" : name, text(json, "decltype"), text(json, "table"), text(json, "column"));
+        return new Column(name == null ? "" : name, text(json, "decltype"), text(json, "table"));
     }
 
     private static @Nullable String text(Map<?, ?> json, String field) {

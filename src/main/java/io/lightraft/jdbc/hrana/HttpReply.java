@@ -42,7 +42,7 @@ final class HttpReply extends ReplyReader {
         }
         if (type.equals("error")) {
             ServerError all = error;
-            throw new RefusedException(200, all == null ? new ServerError("no reason was given", "", null) : all);
+            throw new RefusedException(all == null ? new ServerError("no reason was given", "", null) : all);
         }
         return type.equals("step_begin") ? Part.BEGIN : type.equals("step_error") ? Part.FAILURE : Part.OTHER;
     }

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpStream implements HranaStream {
 
-    private static final int OK = 200;
     private static final long GRACE_MILLIS = 500;
     private static final int UNAUTHORIZED = 401;
     private static final int SERVER_ERROR = 500;
@@ -126,7 +125,7 @@ final class HttpStream implements HranaStream {
         call.markAnswered();
         Map<?, ?> answer = (Map<?, ?>) results.get(0);
         if (answer.get("error") != null) {
-            throw new RefusedException(OK, ServerError.of(answer.get("error")));
+            throw new RefusedException(ServerError.of(answer.get("error")));
         }
         List<Column> columns = new ArrayList<>();
         if (answer.get("response") instanceof Map<?, ?> response
@@ -229,12 +228,12 @@ final class HttpStream implements HranaStream {
      */
     private IOException refusal(int status, String text) {
         if (status == UNAUTHORIZED && cluster.authorization() == null) {
-            return new RefusedException(status, new ServerError(NO_LOGIN, "UNAUTHORIZED", null));
+            return new RefusedException(new ServerError(NO_LOGIN, "UNAUTHORIZED", null));
         }
         try {
             Object body = new JsonReader(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))).value();
             if (body instanceof Map<?, ?> fields && fields.get("code") instanceof String) {
-                return new RefusedException(status, ServerError.of(fields));
+                return new RefusedException(ServerError.of(fields));
             }
         } catch (IOException e) {
             // The body is plain text, not JSON.
@@ -242,7 +241,7 @@ final class HttpStream implements HranaStream {
         String message = "the node answers " + status + ": " + text;
         return status >= SERVER_ERROR
                 ? new NodeException(Reason.BROKEN, message, null)
-                : new RefusedException(status, new ServerError(message, "HTTP_" + status, null));
+                : new RefusedException(new ServerError(message, "HTTP_" + status, null));
     }
 
     void goesOnWith(@Nullable String newBaton) {

@@ -191,7 +191,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
             error = failed.error;
             return Part.FAILURE;
         } else if (part instanceof End end && end.refusal != null) {
-            throw new RefusedException(200, end.refusal);
+            throw new RefusedException(end.refusal);
         }
         return part instanceof End ? Part.END_OF_REPLY : Part.OTHER;
     }
@@ -210,7 +210,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
         } else if (part instanceof End end) {
             throw end.refusal == null
                     ? new IOException("the answer broke off")
-                    : new RefusedException(200, end.refusal);
+                    : new RefusedException(end.refusal);
         }
         return null;
     }

@@ -105,7 +105,7 @@ final class LocalStream implements HranaStream {
             // There is only one step.
         }
         if (error != null) {
-            throw new RefusedException(200, error);
+            throw new RefusedException(error);
         }
         return columns;
     }

@@ -7,18 +7,11 @@ import java.io.IOException;
  */
 public final class RefusedException extends IOException {
 
-    private final int status;
     private final ServerError error;
 
-    RefusedException(int status, ServerError error) {
+    RefusedException(ServerError error) {
         super(error.message());
-        this.status = status;
         this.error = error;
-    }
-
-    /** Returns the HTTP status code. */
-    public int status() {
-        return status;
     }
 
     public ServerError error() {

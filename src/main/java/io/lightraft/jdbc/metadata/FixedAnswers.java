@@ -74,6 +74,7 @@ abstract class FixedAnswers extends SupportedSql {
         return "catalog";
     }
 
+    /** Returns "SQLite". Hibernate, Liquibase, Flyway and Spring choose their SQL dialect by this name. */
     @Override
     public String getDatabaseProductName() {
         return "SQLite";

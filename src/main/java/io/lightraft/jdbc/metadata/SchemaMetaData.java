@@ -56,12 +56,6 @@ public final class SchemaMetaData extends EmptyAnswers {
         return user;
     }
 
-    /** Returns "SQLite". Hibernate, Liquibase, Flyway and Spring choose their SQL dialect by this name. */
-    @Override
-    public String getDatabaseProductName() {
-        return "SQLite";
-    }
-
     @Override
     public String getDatabaseProductVersion() throws SQLException {
         String known = version;
