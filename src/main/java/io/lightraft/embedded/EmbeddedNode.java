@@ -4,6 +4,7 @@ import io.lightraft.app.Node;
 import io.lightraft.app.NodeOptions;
 import io.lightraft.config.StartupException;
 import io.lightraft.jdbc.EmbeddedDataSource;
+import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.Member;
@@ -113,7 +114,7 @@ public final class EmbeddedNode implements AutoCloseable {
     private void register(String name, @Nullable String value, Duration timeout) {
         Database database = node.bean(Database.class);
         if (database == null) {
-            throw new ReplicaException.Stopped("the node of this application does not run");
+            throw new ReplicaException.Stopped(LocalNode.NOT_RUNNING);
         }
         database.commands().register(name, value, timeout);
     }

@@ -1,5 +1,6 @@
 package io.lightraft.embedded;
 
+import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeAddresses;
@@ -69,7 +70,7 @@ final class LeaderCalls {
         Replica<?> replica = node.part(Replica.class);
         HttpTransport transport = node.part(HttpTransport.class);
         if (replica == null || transport == null) {
-            throw new ReplicaException.Stopped("the node of this application does not run");
+            throw new ReplicaException.Stopped(LocalNode.NOT_RUNNING);
         }
         ReplicaStatus status = replica.status();
         Integer leader = status.leaderId();

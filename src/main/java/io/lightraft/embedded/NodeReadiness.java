@@ -1,5 +1,6 @@
 package io.lightraft.embedded;
 
+import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
@@ -65,7 +66,7 @@ final class NodeReadiness {
     /** Explains why the node is not ready, and names the nodes that it can't reach. */
     static String impediment(@Nullable ReplicaStatus status) {
         if (status == null) {
-            return "the node of this application does not run";
+            return LocalNode.NOT_RUNNING;
         } else if (status.failure() != null) {
             return "the node of this application has stopped: " + status.failure();
         }

@@ -190,9 +190,7 @@ final class Batch {
             Rows rows = outcome.rows();
             if (rows != null) {
                 columns = rows.columns();
-                for (@Nullable Object[] row = rows.next(); row != null; row = rows.next()) {
-                    all.add(row);
-                }
+                all.addAll(rows.drain());
             }
         }
         return new Rows(columns, all);

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc;
 
+import io.lightraft.jdbc.metadata.SchemaMetaData;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;
@@ -61,11 +62,6 @@ public final class Driver implements java.sql.Driver {
         return version == null ? "1.0" : version;
     }
 
-    static int versionPart(String version, int part) {
-        String[] parts = version.split("\\D+");
-        return part < parts.length && !parts[part].isEmpty() ? Integer.parseInt(parts[part]) : 0;
-    }
-
     /**
      * Connects to a node that is ready, and checks the login.
      *
@@ -96,12 +92,12 @@ public final class Driver implements java.sql.Driver {
 
     @Override
     public int getMajorVersion() {
-        return versionPart(VERSION, 0);
+        return SchemaMetaData.versionPart(VERSION, 0);
     }
 
     @Override
     public int getMinorVersion() {
-        return versionPart(VERSION, 1);
+        return SchemaMetaData.versionPart(VERSION, 1);
     }
 
     /** Returns false, because SQLite lacks some features that JDBC requires. */

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class IncomingRows implements Rows.Source {
 
     private static final long MAX_BYTES = 1 << 20;
-    private static final int BYTES_OF_VALUE = 24;
 
     private final DriverSession session;
     private final ReplyReader reply;
@@ -51,22 +50,13 @@ final class IncomingRows implements Rows.Source {
                     }
                     return false;
                 }
-                bytes += bytes(row);
+                bytes += ReplyReader.bytesOf(row);
                 rows.add(row);
             }
             return true;
         } catch (IOException e) {
             throw broken(e);
         }
-    }
-
-    private static long bytes(@Nullable Object[] row) {
-        long bytes = 0;
-        for (Object value : row) {
-            bytes += BYTES_OF_VALUE
-                    + (value instanceof String text ? text.length() : value instanceof byte[] blob ? blob.length : 0);
-        }
-        return bytes;
     }
 
     private SQLException broken(IOException e) {

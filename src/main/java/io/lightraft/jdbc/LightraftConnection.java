@@ -19,7 +19,6 @@ import java.sql.SQLNonTransientConnectionException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -288,12 +287,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     @Override
     public List<@Nullable Object[]> query(String sql, @Nullable Object... values) throws SQLException {
-        Rows rows = session.query(new BoundStatement(sql, Arrays.asList(values)));
-        List<@Nullable Object[]> all = new ArrayList<>();
-        for (@Nullable Object[] row = rows.next(); row != null; row = rows.next()) {
-            all.add(row);
-        }
-        return all;
+        return session.query(new BoundStatement(sql, Arrays.asList(values))).drain();
     }
 
     @Override

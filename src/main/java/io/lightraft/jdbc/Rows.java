@@ -3,6 +3,7 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.hrana.Column;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
@@ -99,6 +100,15 @@ final class Rows {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Consumes all rows that are left, and returns them. */
+    List<@Nullable Object[]> drain() throws SQLException {
+        List<@Nullable Object[]> all = new ArrayList<>();
+        for (@Nullable Object[] row = next(); row != null; row = next()) {
+            all.add(row);
+        }
+        return all;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.lightraft.embedded.actuator;
 
 import io.lightraft.embedded.EmbeddedNode;
+import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.ReplicaException;
@@ -105,7 +106,7 @@ public final class LightraftEndpoint {
     private <T> T part(Class<T> type) {
         T part = node.part(type);
         if (part == null) {
-            throw new ReplicaException.Stopped("the node of this application does not run");
+            throw new ReplicaException.Stopped(LocalNode.NOT_RUNNING);
         }
         return part;
     }

@@ -12,6 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class Call {
 
+    private static final long GRACE_MILLIS = 500;
+
     private static final Closeable NOTHING = () -> {};
     private static final Closeable CANCELLED = () -> {};
 
@@ -27,6 +29,11 @@ public final class Call {
 
     public Deadline deadline() {
         return deadline;
+    }
+
+    /** Returns a deadline a little after the node's. If the node reports the timeout itself, the stream survives. */
+    Deadline answerDeadline() {
+        return deadline.plus(GRACE_MILLIS);
     }
 
     /** Cancels the request that is running, if any, and all later ones of this call. May be called from any thread. */

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface HranaStream extends Closeable {
 
+    /** How long {@link #connect} waits for a leader. Longer than an election should take. */
+    long NO_LEADER_TIMEOUT_MILLIS = 20_000;
+
     /**
      * Creates a stream to the cluster, without connecting yet.
      *

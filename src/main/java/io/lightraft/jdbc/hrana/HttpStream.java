@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpStream implements HranaStream {
 
-    private static final long GRACE_MILLIS = 500;
     private static final int UNAUTHORIZED = 401;
     private static final int SERVER_ERROR = 500;
     private static final String NO_LOGIN =
@@ -183,8 +182,7 @@ final class HttpStream implements HranaStream {
         if (now == null) {
             throw new NodeException(Reason.NOT_SENT, "not connected", null);
         }
-        // Wait a little longer than the node does. If the node reports the timeout, the stream survives.
-        Deadline deadline = call.deadline().plus(GRACE_MILLIS);
+        Deadline deadline = call.answerDeadline();
         try {
             return json == null ? now.get(path, deadline) : now.post(path, headers, json.bytes(), deadline);
         } catch (IOException e) {

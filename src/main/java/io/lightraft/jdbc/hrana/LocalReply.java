@@ -14,13 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class LocalReply extends ReplyReader implements LocalNode.Sink {
 
     private static final long BATCH_BYTES = 64 << 10;
-    private static final int BYTES_OF_VALUE = 24;
 
     /** How long to spin before parking. A short statement is done faster than a thread can be parked and woken. */
     private static final long SPIN_NANOS = 50_000;
-
-    /** How much longer to wait than the node does. If the node reports the timeout, the session survives. */
-    private static final long GRACE_MILLIS = 500;
 
     private record Begin(int step, List<Column> columns) {}
 
@@ -60,7 +56,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
         this.stream = stream;
         this.call = call;
         this.whole = whole;
-        deadline = call.deadline().plus(GRACE_MILLIS);
+        deadline = call.answerDeadline();
     }
 
     @Override
@@ -71,10 +67,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
     @Override
     public void row(@Nullable Object[] values) throws IOException {
         collected.add(values);
-        for (Object value : values) {
-            bytes += BYTES_OF_VALUE
-                    + (value instanceof String text ? text.length() : value instanceof byte[] blob ? blob.length : 0);
-        }
+        bytes += bytesOf(values);
         if (cutOff) {
             throw new IOException("the program wants no more rows");
         } else if (bytes > BATCH_BYTES && !whole) {

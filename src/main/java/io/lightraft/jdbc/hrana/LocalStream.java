@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** A stream on a node in this process. There is no other node to switch to, so it waits until this one is ready. */
 final class LocalStream implements HranaStream {
 
-    /** How long to wait for a leader. Longer than an election should take. */
-    private static final long NO_LEADER_TIMEOUT_MILLIS = 20_000;
-
     /** How long migrations wait for a leader. They don't retry, so a failure keeps the application from starting. */
     private static final long MIGRATION_NO_LEADER_TIMEOUT_MILLIS = 60_000;
 
@@ -66,7 +63,7 @@ final class LocalStream implements HranaStream {
         }
         if (now == null) {
             ready = false;
-            throw new NodeException(Reason.NOT_SENT, "the node of this application does not run", null);
+            throw new NodeException(Reason.NOT_SENT, LocalNode.NOT_RUNNING, null);
         }
         return now;
     }

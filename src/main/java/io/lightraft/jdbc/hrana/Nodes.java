@@ -22,9 +22,6 @@ final class Nodes {
 
     private static final long MISTRUST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** How long to wait for a leader. Longer than an election should take. */
-    private static final long NO_LEADER_TIMEOUT_MILLIS = 20_000;
-
     private static final long FIRST_PAUSE_MILLIS = 20;
     private static final long MAX_PAUSE_MILLIS = 500;
     private static final int SERVICE_UNAVAILABLE = 503;
@@ -49,7 +46,7 @@ final class Nodes {
      * @throws NodeException if no node is ready. Nothing was sent then.
      */
     NodeSocket connect(ClusterAddress cluster, Call call) throws NodeException {
-        Deadline deadline = Deadline.in(NO_LEADER_TIMEOUT_MILLIS).or(call.deadline());
+        Deadline deadline = Deadline.in(HranaStream.NO_LEADER_TIMEOUT_MILLIS).or(call.deadline());
         for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
             boolean anybody = false;
             IOException last = null;

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class ReplyReader {
 
+    private static final int BYTES_OF_VALUE = 24;
+
     private final HranaStream stream;
     private final Call call;
     private boolean inStep;
@@ -38,6 +40,16 @@ public abstract class ReplyReader {
     ReplyReader(HranaStream stream, Call call) {
         this.stream = stream;
         this.call = call;
+    }
+
+    /** Estimates how much memory a row takes. */
+    public static long bytesOf(@Nullable Object[] row) {
+        long bytes = 0;
+        for (Object value : row) {
+            bytes += BYTES_OF_VALUE
+                    + (value instanceof String text ? text.length() : value instanceof byte[] blob ? blob.length : 0);
+        }
+        return bytes;
     }
 
     /** The kinds of parts that a reply has between the rows of its steps. */

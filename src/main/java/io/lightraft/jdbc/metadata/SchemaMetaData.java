@@ -68,12 +68,12 @@ public final class SchemaMetaData extends EmptyAnswers {
 
     @Override
     public int getDatabaseMajorVersion() throws SQLException {
-        return part(getDatabaseProductVersion(), 0);
+        return versionPart(getDatabaseProductVersion(), 0);
     }
 
     @Override
     public int getDatabaseMinorVersion() throws SQLException {
-        return part(getDatabaseProductVersion(), 1);
+        return versionPart(getDatabaseProductVersion(), 1);
     }
 
     @Override
@@ -88,15 +88,16 @@ public final class SchemaMetaData extends EmptyAnswers {
 
     @Override
     public int getDriverMajorVersion() {
-        return part(driverVersion, 0);
+        return versionPart(driverVersion, 0);
     }
 
     @Override
     public int getDriverMinorVersion() {
-        return part(driverVersion, 1);
+        return versionPart(driverVersion, 1);
     }
 
-    private static int part(String version, int index) {
+    /** Returns the number at this index of a version such as {@code 3.50.1}, or 0 if there is none. */
+    public static int versionPart(String version, int index) {
         String[] parts = version.split("\\D+");
         return index < parts.length && !parts[index].isEmpty() ? Integer.parseInt(parts[index]) : 0;
     }
