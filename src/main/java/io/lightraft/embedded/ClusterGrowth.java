@@ -146,7 +146,7 @@ final class ClusterGrowth implements AutoCloseable {
             log.info("node {} at {} belongs to the cluster now", wanted.nodeId(), wanted.rpcAddress());
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            log.info("node {} can't be taken in yet: {}", wanted.nodeId(), cause.getMessage());
+            log.info("node {} can't be added yet: {}", wanted.nodeId(), cause.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

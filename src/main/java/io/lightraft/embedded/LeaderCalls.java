@@ -107,12 +107,12 @@ final class LeaderCalls {
         try {
             call = json.readValue(question, Call.class);
         } catch (RuntimeException e) {
-            throw new IOException("this release has no answer: " + e.getMessage(), e);
+            throw new IOException("this release does not understand the call: " + e.getMessage(), e);
         }
         Replica<?> replica = node.part(Replica.class);
         return json.writeValueAsBytes(
                 replica == null
-                        ? Answer.notDone("the leader stops. Nothing was done; ask again.")
+                        ? Answer.notDone("the leader is stopping. Nothing was done; ask again.")
                         : runHere(replica, call.kind, call.nodeId, Duration.ofMillis(call.timeoutMillis)));
     }
 

@@ -87,7 +87,7 @@ final class SchemaChangeLock implements BeanPostProcessor {
         if (!db.queryForList(isThere, String.class, liquibaseLock).isEmpty()
                 && !db.queryForList("SELECT ID FROM " + table + " WHERE LOCKED").isEmpty()) {
             db.update("UPDATE " + table + " SET LOCKED = 0, LOCKGRANTED = NULL, LOCKEDBY = NULL");
-            log.warn("freed Liquibase's lock, which an instance held that has ended in the middle of its changes");
+            log.warn("released Liquibase's lock: the instance that held it ended in the middle of its changes");
         }
     }
 

@@ -102,7 +102,8 @@ final class ConnectionUrl {
             return java.net.URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw invalid(
-                    "In the URL, '" + value + "' has a % that no two digits follow. Write %25 for a percent sign");
+                    "In the URL, '" + value + "' has a % that is not followed by two hex digits."
+                            + " Write %25 for a percent sign");
         }
     }
 
@@ -134,7 +135,7 @@ final class ConnectionUrl {
         } catch (NumberFormatException e) {
             // reported below
         }
-        throw invalid("'" + host + "' in the URL has no port between 1 and 65535 behind its colon");
+        throw invalid("'" + host + "' in the URL has no port between 1 and 65535 after its colon");
     }
 
     private @Nullable String authorization() {

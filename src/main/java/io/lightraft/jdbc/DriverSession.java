@@ -392,7 +392,7 @@ final class DriverSession {
 
     void setReadOnly(boolean on) throws SQLException {
         if (on != readOnly && transaction.state() != State.NONE) {
-            throw new SQLException("A transaction is open. Set this before it begins, or behind its end.", "25001");
+            throw new SQLException("A transaction is open. Set this before it begins, or after it ends.", "25001");
         }
         readOnly = on;
     }

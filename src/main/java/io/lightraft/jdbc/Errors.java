@@ -99,7 +99,7 @@ final class Errors {
     }
 
     static SQLException timedOut(IOException e) {
-        return new SQLTimeoutException("The time was over before the answer had come.", "57014", 9, e);
+        return new SQLTimeoutException("The timeout expired before the answer arrived.", "57014", 9, e);
     }
 
     /** Returns the exception for a query whose answer broke off. The program may already have some of its rows. */

@@ -188,7 +188,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         if (savepoint instanceof NamedSavepoint ours) {
             return ours.sql();
         }
-        throw new SQLException("This savepoint is not of this connection.", "3B001");
+        throw new SQLException("This savepoint does not belong to this connection.", "3B001");
     }
 
     @Override
@@ -267,7 +267,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                 && level != TRANSACTION_READ_COMMITTED
                 && level != TRANSACTION_REPEATABLE_READ
                 && level != TRANSACTION_SERIALIZABLE) {
-            throw new SQLException(level + " is no isolation level.", "22023");
+            throw new SQLException(level + " is not an isolation level.", "22023");
         }
         isolation = level;
     }

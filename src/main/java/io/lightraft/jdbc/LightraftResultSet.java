@@ -299,7 +299,7 @@ final class LightraftResultSet extends ResultSetByLabel {
         try {
             return text == null ? null : URI.create(text).toURL();
         } catch (IllegalArgumentException | MalformedURLException e) {
-            throw new SQLDataException("'" + text + "' is no URL.", "22018", e);
+            throw new SQLDataException("'" + text + "' is not a URL.", "22018", e);
         }
     }
 
@@ -313,7 +313,7 @@ final class LightraftResultSet extends ResultSetByLabel {
     @Override
     public @Nullable Object getObject(int column, @Nullable Map<String, Class<?>> types) throws SQLException {
         if (types != null && !types.isEmpty()) {
-            throw Unsupported.because("SQLite has no types of one's own. Leave the map empty.");
+            throw Unsupported.because("SQLite has no user-defined types. Leave the map empty.");
         }
         return getObject(column);
     }
@@ -323,7 +323,7 @@ final class LightraftResultSet extends ResultSetByLabel {
         if (type == null || !Conversions.isKnown(type)) {
             throw new SQLException(
                     "A value can't be read as " + (type == null ? "null" : type.getName())
-                            + ". Read it as a String, and make one of it.",
+                            + ". Read it as a String, and convert that.",
                     "22018");
         }
         return type.cast(type == Object.class ? getObject(column) : Conversions.to(type, value(column), moments));

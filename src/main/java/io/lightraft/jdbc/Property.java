@@ -11,7 +11,7 @@ enum Property {
     USER("", "", "name to log in with"),
     PASSWORD("", "", "password to log in with"),
     TOKEN("", "", "token to log in with, instead of a name"),
-    TLS("false", "true|false", "encrypted connections, where Java trusts who signed the nodes' certificates"),
+    TLS("false", "true|false", "encrypted connections, if Java trusts the issuer of the nodes' certificates"),
     CA("", "", "a PEM file with the certificates to trust; means TLS"),
     CONNECT_TIMEOUT("5000", "", "how long to wait for a node's first sign of life: 5s, or milliseconds"),
     SOCKET_TIMEOUT("0", "", "how long to wait for the answer to a statement: 5s, or milliseconds; 0 for no limit"),
@@ -20,7 +20,7 @@ enum Property {
             "auto|immediate|deferred",
             "whether transactions wait for their turn to write at once, or with their first write; auto learns which"),
     DATES("text", "text|millis", "how dates and times are written; millis for data that xerial's driver has written"),
-    ZONE("UTC", "", "the zone of moments that are written as text"),
+    ZONE("UTC", "", "the time zone of instants that are written as text"),
     LEVEL(
             "linearizable",
             "none|weak|auto|linearizable|strong",

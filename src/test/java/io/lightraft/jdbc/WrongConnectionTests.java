@@ -77,7 +77,7 @@ class WrongConnectionTests {
     void aCertificateThatIsNotTrustedIsToldByThePropertyThatIsMissing() throws Exception {
         refused(node.url + "?tls=true").hasMessageContaining("Add ca=FILE").hasMessageNotContaining("speak TLS");
         TlsFiles others = new Authority().issue(directory.resolve("others"), UnaryOperator.identity());
-        refused(node.url + "?ca=" + others.ca()).hasMessageContaining("with the certificate of who signed it");
+        refused(node.url + "?ca=" + others.ca()).hasMessageContaining("with the issuer's certificate");
     }
 
     @Test

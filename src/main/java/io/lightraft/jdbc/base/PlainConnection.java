@@ -80,7 +80,7 @@ public abstract class PlainConnection implements Connection {
     @Override
     public void setTypeMap(@Nullable Map<String, Class<?>> types) throws SQLException {
         if (types != null && !types.isEmpty()) {
-            throw Unsupported.because("SQLite has no types of one's own. Leave the map empty.");
+            throw Unsupported.because("SQLite has no user-defined types. Leave the map empty.");
         }
     }
 
@@ -111,7 +111,7 @@ public abstract class PlainConnection implements Connection {
 
     @Override
     public Struct createStruct(String type, Object[] attributes) throws SQLException {
-        throw Unsupported.because("SQLite has no types of one's own.");
+        throw Unsupported.because("SQLite has no user-defined types.");
     }
 
     @Override

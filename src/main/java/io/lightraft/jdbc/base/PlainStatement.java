@@ -33,7 +33,7 @@ public abstract class PlainStatement implements Statement {
     @Override
     public void setFetchDirection(int direction) throws SQLException {
         if (direction < ResultSet.FETCH_FORWARD || direction > ResultSet.FETCH_UNKNOWN) {
-            throw new SQLException(direction + " is no direction.", "22023");
+            throw new SQLException(direction + " is not a fetch direction.", "22023");
         }
     }
 

@@ -84,7 +84,7 @@ abstract class ReadOnlyResultSet implements ResultSet {
 
     @Override
     public @Nullable Array getArray(int column) throws SQLException {
-        throw Unsupported.because("SQLite has no arrays. json_each() makes rows of one in JSON.");
+        throw Unsupported.because("SQLite has no arrays. json_each() turns a JSON array into rows.");
     }
 
     @Override

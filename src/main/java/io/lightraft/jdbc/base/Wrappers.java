@@ -12,6 +12,6 @@ public final class Wrappers {
             return type.cast(object);
         }
         throw new SQLException(
-                "This is no " + type.getName() + ", but a " + object.getClass().getName() + ".");
+                "This is not a " + type.getName() + ", but a " + object.getClass().getName() + ".");
     }
 }

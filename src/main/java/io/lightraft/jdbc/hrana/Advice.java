@@ -16,10 +16,10 @@ final class Advice {
         if (!(e instanceof SSLException)) {
             return String.valueOf(e.getMessage());
         } else if (has(e, CertPathBuilderException.class)) {
-            return "who signed the node's certificate is not trusted. Add ca=FILE to the URL, a PEM file with the certificate"
-                    + " of who signed it";
+            return "the issuer of the node's certificate is not trusted. Add ca=FILE to the URL, a PEM file with the"
+                    + " issuer's certificate";
         } else if (has(e, CertificateException.class)) {
-            return "the node's certificate does not hold: " + e.getMessage()
+            return "the node's certificate is not valid: " + e.getMessage()
                     + ". It has to name the host that the URL names";
         }
         return e.getMessage() + ". Does the port speak TLS? If not, leave tls and ca out of the URL";

@@ -171,7 +171,7 @@ final class HttpStream implements HranaStream {
             baton = body == null ? null : (String) body.get("baton");
             return body != null && body.get("results") instanceof List<?> results ? results : List.of();
         } catch (ClassCastException e) {
-            throw failure(new IOException("this is no answer of Lightraft"), call);
+            throw failure(new IOException("this answer is not from Lightraft"), call);
         } catch (IOException e) {
             throw failure(e, call);
         }

@@ -75,7 +75,7 @@ final class JsonReader {
         return found < 0
                 ? new EOFException("the answer ends too early")
                 : new IOException(
-                        "this is no answer of Lightraft: '" + (char) found + "' where " + wanted + " should be");
+                        "this answer is not from Lightraft: '" + (char) found + "' where " + wanted + " should be");
     }
 
     void beginObject() throws IOException {
@@ -180,7 +180,7 @@ final class JsonReader {
 
     private void enter() throws IOException {
         if (++depth > MAX_DEPTH) {
-            throw new IOException("this is no answer of Lightraft: it is nested too deep");
+            throw new IOException("this answer is not from Lightraft: it is nested too deep");
         }
     }
 

@@ -148,7 +148,7 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
         } catch (DateTimeException e) {
             // reported below
         }
-        throw new SQLDataException("'" + text + "' is no date or time.", "22007");
+        throw new SQLDataException("'" + text + "' is not a date or time.", "22007");
     }
 
     public @Nullable Timestamp timestamp(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {

@@ -123,7 +123,7 @@ public final class Values {
             return value instanceof Long number ? BigDecimal.valueOf(number) : new BigDecimal(text(value));
         } catch (NumberFormatException e) {
             throw new SQLDataException(
-                    "Bad value for type BigDecimal: '" + text(value) + "' is no number.", "22018", e);
+                    "Bad value for type BigDecimal: '" + text(value) + "' is not a number.", "22018", e);
         }
     }
 
@@ -140,7 +140,7 @@ public final class Values {
         try {
             return UUID.fromString(text(value));
         } catch (IllegalArgumentException e) {
-            throw new SQLDataException("'" + text(value) + "' is no UUID.", "22018", e);
+            throw new SQLDataException("'" + text(value) + "' is not a UUID.", "22018", e);
         }
     }
 }
