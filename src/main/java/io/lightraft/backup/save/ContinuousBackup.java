@@ -20,8 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -80,7 +78,6 @@ public final class ContinuousBackup implements AutoCloseable {
     private final long firstApplied;
     private final ScheduledExecutorService saving;
     private final ScheduledExecutorService reporting;
-    private final Map<Integer, CopyReport> reports = new ConcurrentHashMap<>();
 
     private volatile @Nullable BackupStatus reported;
     private volatile long reportedNanos = System.nanoTime();
@@ -168,8 +165,7 @@ public final class ContinuousBackup implements AutoCloseable {
     private void saveIfLeading() {
         ReplicaStatus status = replica.status();
         if (saves(status)) {
-            int asked = copies.node();
-            CopyReport report = asked == nodeId ? maker.latest() : reports.get(asked);
+            CopyReport report = copies.node() == nodeId ? maker.latest() : copies.takeReport();
             leader.saveAndCopy(Instant.now(), replica.appliedIndex(), status, report);
         } else if (status.role() != NodeRole.LEADER && !savesLast) { // a leader that isn't ready resumes later
             leader.stopLeading();
@@ -202,7 +198,7 @@ public final class ContinuousBackup implements AutoCloseable {
         try {
             Answer answer = JSON.readValue(peers.call(other, JSON.writeValueAsBytes(word), PEER_TIMEOUT), Answer.class);
             if (answer.copy() != null) {
-                reports.put(other, answer.copy());
+                copies.receive(other, answer.copy());
             }
         } catch (IOException | JacksonException e) {
             logger.debug("node {} did not hear of the backup: {}", other, e.getMessage());

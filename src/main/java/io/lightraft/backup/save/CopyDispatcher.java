@@ -6,12 +6,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Asks one node at a time to make a copy of the database, and waits for its report. Prefers followers, because a copy
- * would slow down writes on the leader. Used by the backup thread only, except for {@link #orderFor}.
+ * would slow down writes on the leader. Used by the backup thread only, except where noted.
  */
 final class CopyDispatcher {
 
@@ -24,6 +26,7 @@ final class CopyDispatcher {
     private record Assignment(CopyOrder order, int nodeId, Pause longest) {}
 
     private final int self;
+    private final Map<Integer, CopyReport> reports = new ConcurrentHashMap<>();
     private volatile @Nullable Assignment assignment;
     private Pause silence = Pause.NONE;
     private int attempts;
@@ -37,6 +40,20 @@ final class CopyDispatcher {
     CopyOrder orderFor(int nodeId) {
         Assignment now = assignment;
         return now != null && now.nodeId() == nodeId ? now.order() : null;
+    }
+
+    /** Notes what another node has answered just now. Thread-safe. */
+    void receive(int nodeId, CopyReport report) {
+        reports.put(nodeId, report);
+    }
+
+    /**
+     * Returns what the node that was asked has reported since the last call, or null. A report counts once: it is a sign
+     * of life, and a node that has died must not seem to repeat it.
+     */
+    @Nullable
+    CopyReport takeReport() {
+        return reports.remove(node());
     }
 
     boolean isWaiting() {
@@ -65,7 +82,7 @@ final class CopyDispatcher {
     /**
      * Checks whether the current order has ended.
      *
-     * @param report the latest report of the node that was asked, or null if there is none
+     * @param report a new report of the node that was asked, or null if there is none
      * @return the final report once the order has succeeded or failed, otherwise null
      */
     @Nullable

@@ -13,8 +13,10 @@ import io.lightraft.backup.place.api.PlaceSettings;
 import io.lightraft.backup.restore.Restore;
 import io.lightraft.backup.restore.RestoreProgress;
 import io.lightraft.backup.restore.Target;
+import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.sql.file.ClusterLimits;
 import io.lightraft.sql.state.DatabaseCopies;
 import java.io.IOException;
@@ -366,5 +368,33 @@ class SavingLeaderTests {
         assertThat(leader.state().doubt()).isNull();
         assertThat(leader.state().copy().index()).isEqualTo(copy.index());
         assertThat(leader.state().provenMillis()).isEqualTo(cluster.now.toEpochMilli());
+    }
+
+    @Test
+    void aFollowerThatFallsSilentDuringACopyIsGivenUpAndAnotherNodeIsAsked() {
+        List<MemberStatus> follower =
+                List.of(new MemberStatus(new Member(1, "a:1", "a:2", "a:3"), true, false, 1L, 0L, true));
+        ReplicaStatus two = new ReplicaStatus(
+                0, NodeRole.LEADER, 1, 0, 1, 1, 1, 1, 1, true, null, null, null, ReplicaStatus.Counts.NONE, follower);
+        Runnable tenSeconds = () -> {
+            cluster.now = cluster.now.plusSeconds(10);
+            leader.saveAndCopy(cluster.now, cluster.appliedIndex(), two, copies.takeReport());
+        };
+        tenSeconds.run();
+        CopyOrder order = copies.orderFor(1);
+        for (int i = 0; i < 10; i++) {
+            copies.receive(1, CopyReport.begun(order));
+            tenSeconds.run();
+        }
+        assertThat(copies.orderFor(1)).isEqualTo(order);
+
+        for (int i = 0; i < 3; i++) {
+            tenSeconds.run();
+        }
+        assertThat(leader.state().copyFailure()).isEqualTo("node 1 was asked for a copy, and does not answer");
+
+        cluster.now = cluster.now.plus(Duration.ofHours(1));
+        tenSeconds.run();
+        assertThat(copies.orderFor(0)).isNotNull();
     }
 }
