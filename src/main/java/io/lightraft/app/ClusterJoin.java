@@ -7,15 +7,15 @@ import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.NodeClient;
+import io.lightraft.server.access.Login;
+import io.lightraft.server.access.Users;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -146,8 +146,7 @@ final class ClusterJoin {
         String scheme = cluster.security().clientTls() == null ? "http://" : "https://";
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(scheme + other.httpAddress() + path));
         if (password != null) {
-            byte[] login = ("admin:" + password).getBytes(StandardCharsets.UTF_8);
-            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+            request.header("Authorization", Login.basicHeader(Users.FIRST, password));
         }
         return request;
     }

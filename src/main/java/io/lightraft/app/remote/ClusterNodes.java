@@ -86,9 +86,9 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
                 .parseServerAuthority();
     }
 
-    /** Returns the addresses for messages. User and password are removed from an address that has a scheme. */
+    /** Returns the addresses for messages, without user and password. */
     @Override
     public String toString() {
-        return String.join(", ", addresses).replaceFirst("//.*@", "//");
+        return String.join(", ", addresses).replaceFirst("(?s)^(https?://)?.*@", "$1");
     }
 }

@@ -3,6 +3,7 @@ package io.lightraft.app.remote;
 import io.lightraft.app.command.CommandLine;
 import io.lightraft.config.FileErrors;
 import io.lightraft.config.StartupException;
+import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Users;
 import io.lightraft.tls.CertificateFailure;
 import io.lightraft.tls.Tls;
@@ -19,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,7 @@ record RemoteCommand(String name, String usage, Set<String> flags, PrintStream e
     private static final int FAILED = 1;
     private static final String CA = "--ca";
     private static final String PASSWORD_FILE = "--password-file";
+    private static final Pattern PASSWORD_IN_URL = Pattern.compile(":(?!/).*@", Pattern.DOTALL);
 
     interface Work {
         void on(RemoteNode node, Path file, Set<String> flags) throws IOException, InterruptedException;
@@ -54,6 +58,7 @@ record RemoteCommand(String name, String usage, Set<String> flags, PrintStream e
     int run(List<String> arguments, UnaryOperator<@Nullable String> properties, Work work) {
         String shown = "";
         @Nullable String ca = null;
+        String failure;
         try {
             CommandLine line = CommandLine.of(arguments, usage, Set.of(CA, PASSWORD_FILE), flags);
             List<String> words = line.words();
@@ -72,39 +77,58 @@ record RemoteCommand(String name, String usage, Set<String> flags, PrintStream e
             Path file = CommandLine.path(words.get(words.size() - 1));
             HttpClient http = client.build();
             URI node = nodes.choose(http, ca != null);
-            work.on(new RemoteNode(node, user(node, line.value(PASSWORD_FILE)), http), file, line.flags());
+            work.on(new RemoteNode(node, authorization(node, line.value(PASSWORD_FILE)), http), file, line.flags());
             return DONE;
         } catch (StartupException e) {
-            errors.println(e.getMessage());
+            failure = String.valueOf(e.getMessage());
         } catch (URISyntaxException e) {
-            errors.println(
-                    name + " failed: the address of " + shown + " can't be understood. If there is a password in it,"
-                            + " put that into a file: " + PASSWORD_FILE + " FILE");
+            failure = name + " failed: the address of " + shown + " can't be understood. If there is a password in it,"
+                    + " put that into a file: " + PASSWORD_FILE + " FILE";
         } catch (ConnectException e) {
-            errors.println("no node answers at " + shown + ". Start it, or name another one.");
+            failure = "no node answers at " + shown + ". Start it, or name another one.";
         } catch (SSLHandshakeException e) {
             String authority = ca == null
                     ? "Name the certificate of its authority: " + CA + " CERTIFICATE"
                     : "Name another file than " + ca;
-            errors.println(name + " failed: " + shown + " is not trusted: " + CertificateFailure.reason(e, authority));
+            failure = name + " failed: " + shown + " is not trusted: " + CertificateFailure.reason(e, authority);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException | IllegalStateException e) {
-            errors.println(name + " failed: " + FileErrors.reason(e));
+            failure = name + " failed: " + FileErrors.reason(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return FAILED;
         }
+        errors.println(withoutPasswords(failure, arguments));
         return FAILED;
     }
 
+    /** A URL in the wrong position is taken for a file or an option, and a message may then repeat it. */
+    private static String withoutPasswords(String message, List<String> arguments) {
+        String shown = message;
+        for (String argument : arguments) {
+            Matcher password = PASSWORD_IN_URL.matcher(argument);
+            if (password.find()) {
+                String inPath = password.group().replaceAll("/+", "/");
+                shown = shown.replace(password.group(), ":***@").replace(inPath, ":***@");
+            }
+        }
+        return shown;
+    }
+
     /**
-     * Returns {@code NAME:PASSWORD}, or null for no login. The password comes from the file if there is one, or else
+     * Returns the header for the login, or null for none. The password comes from the file if there is one, or else
      * from the URL. A file is safer: other users of the machine can see the URL while the command runs.
      */
-    private static @Nullable String user(URI node, @Nullable String passwordFile) throws IOException {
-        String shown = node.getUserInfo();
-        if (passwordFile == null) {
-            return shown;
+    private static @Nullable String authorization(URI node, @Nullable String passwordFile) throws IOException {
+        String userInfo = node.getUserInfo();
+        if (userInfo == null && passwordFile == null) {
+            return null;
         }
-        return (shown == null ? Users.FIRST : shown) + ":"
-                + Files.readString(Path.of(passwordFile)).strip();
+        String[] login = (userInfo == null ? Users.FIRST : userInfo).split(":", 2);
+        String inUrl = login.length == 2 ? login[1] : "";
+        return Login.basicHeader(
+                login[0],
+                passwordFile == null
+                        ? inUrl
+                        : Files.readString(Path.of(passwordFile)).strip());
     }
 }

@@ -8,16 +8,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A running node that a command calls over its http port.
  *
- * @param user {@code NAME:PASSWORD}, or null for no login
+ * @param authorization the value of that header, or null for no login
  */
-record RemoteNode(URI address, @Nullable String user, HttpClient client) {
+record RemoteNode(URI address, @Nullable String authorization, HttpClient client) {
 
     /**
      * Starts a request, with the login if there is one.
@@ -26,11 +25,7 @@ record RemoteNode(URI address, @Nullable String user, HttpClient client) {
      */
     HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(address.resolve(path));
-        if (user == null) {
-            return request;
-        }
-        return request.header(
-                "Authorization", "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)));
+        return authorization == null ? request : request.header("Authorization", authorization);
     }
 
     /**

@@ -51,6 +51,11 @@ public final class Login {
         this.users = users;
     }
 
+    /** Returns the value of the {@code Authorization} header with which a user logs in by password. */
+    public static String basicHeader(String name, String password) {
+        return "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Whether clients have to log in. */
     public boolean isNeeded() {
         return users.exist();

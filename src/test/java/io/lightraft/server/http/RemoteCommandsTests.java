@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -25,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +40,22 @@ class RemoteCommandsTests extends HttpApiTestBase {
     Path directory;
 
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+
+    /** Holds a port at which nobody listens. */
+    private final Socket unused = new Socket();
+
+    private String nobody;
+
+    @BeforeEach
+    void holdAPort() throws IOException {
+        unused.bind(new InetSocketAddress("127.0.0.1", 0));
+        nobody = "127.0.0.1:" + unused.getLocalPort();
+    }
+
+    @AfterEach
+    void releaseThePort() throws IOException {
+        unused.close();
+    }
 
     private int backup(String file) {
         return run(BackupCommand.NAME, address(), directory + "/" + file);
@@ -96,7 +115,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
                     .as(errors.toString())
                     .isZero();
             Path password = Files.writeString(directory.resolve("admin.password"), "first password\n");
-            for (String name : List.of("admin@", "")) {
+            for (String name : List.of("admin@", "", "admin:an%20old%20one@")) {
                 assertThat(run(
                                 BackupCommand.NAME,
                                 "--ca",
@@ -156,21 +175,35 @@ class RemoteCommandsTests extends HttpApiTestBase {
     void aPasswordIsNeverShown() {
         for (String password : List.of("secret word", "secret@word", "secret/word", "secret%word", "secret#word")) {
             errors.reset();
-            String address = "http://ann:" + password + "@127.0.0.1:1";
+            String address = "http://ann:" + password + "@" + nobody;
             assertThat(run(BackupCommand.NAME, address, directory + "/x")).isEqualTo(1);
             assertThat(errors.toString())
                     .as(password)
-                    .contains("127.0.0.1:1", "--password-file FILE")
+                    .contains(nobody, "--password-file FILE")
                     .doesNotContain("secret", "word@");
         }
     }
 
     @Test
-    void whereNoNodeIsNamedTheFirstOfTheFileThatAnswersIsAsked() throws IOException {
-        int nobody;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            nobody = socket.getLocalPort();
+    void noMistakeInACommandShowsThePasswordOfItsAddress() {
+        String file = directory + "/x";
+        for (String scheme : List.of("", "http://", "https://", "ftp://", "http:/", "http:///")) {
+            for (String password : List.of("secret", "secret word", "secret@word", "secret://word", "se:cret")) {
+                String url = scheme + "ann:" + password + "@" + nobody;
+                errors.reset();
+
+                assertThat(run(BackupCommand.NAME, url, file)).isEqualTo(1);
+                assertThat(run(BackupCommand.NAME, "--url=" + url, file)).isEqualTo(1);
+                assertThat(run(LoadCommand.NAME, address(), url)).isEqualTo(1); // taken for the file
+
+                assertThat(errors.toString()).as(url).doesNotContain("cret", "word@");
+            }
         }
+    }
+
+    @Test
+    void whereNoNodeIsNamedTheFirstOfTheFileThatAnswersIsAsked() throws IOException {
+        int down = unused.getLocalPort();
         Path config = Files.writeString(directory.resolve("lightraft.toml"), """
                 [cluster]
                 name = "test"
@@ -185,7 +218,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
                 [driver]
                 name = "sqlite"
                 pathPrefix = "data/lightraft"
-                """.formatted(nobody, port));
+                """.formatted(down, port));
         Path file = Files.writeString(directory.resolve("some.sql"), "CREATE TABLE t(a);");
 
         assertThat(run(LoadCommand.NAME, file.toString(), "--replace", "--lightraft.config=" + config))
@@ -194,11 +227,11 @@ class RemoteCommandsTests extends HttpApiTestBase {
 
         Files.writeString(config, Files.readString(config).replaceFirst("(?s)\\[\\[nodes]].*?(?=\\[\\[nodes]])", ""));
         Files.writeString(
-                config, Files.readString(config).replace("httpBindPort = " + port, "httpBindPort = " + nobody));
+                config, Files.readString(config).replace("httpBindPort = " + port, "httpBindPort = " + down));
         assertThat(run(BackupCommand.NAME, file.toString(), "--lightraft.config", config.toString()))
                 .isEqualTo(1);
         assertThat(errors.toString().strip())
-                .isEqualTo("no node answers at http://127.0.0.1:" + nobody + ". Start it, or name another one.");
+                .isEqualTo("no node answers at http://" + nobody + ". Start it, or name another one.");
     }
 
     @Test
@@ -206,12 +239,12 @@ class RemoteCommandsTests extends HttpApiTestBase {
         Files.writeString(directory.resolve("wrong.sql"), "CREATE TABLE t(a);\nINSERT INTO u VALUES(1);");
         assertThat(load("wrong.sql", "--replace")).isEqualTo(1);
         assertThat(load("missing.sql")).isEqualTo(1);
-        assertThat(run(BackupCommand.NAME, "127.0.0.1:1", directory + "/x")).isEqualTo(1);
+        assertThat(run(BackupCommand.NAME, nobody, directory + "/x")).isEqualTo(1);
         assertThat(errors.toString().lines())
                 .containsExactly(
                         "load failed: no such table: u (line 2). Nothing was changed.",
                         "load failed: there is no file " + directory + "/missing.sql",
-                        "no node answers at 127.0.0.1:1. Start it, or name another one.");
+                        "no node answers at " + nobody + ". Start it, or name another one.");
     }
 
     @Test
