@@ -48,7 +48,7 @@ public final class BackupsCommand {
             backups [PLACE] --check          whether all of it can be read, and a restore gives what the cluster had
             --branch ID looks at one history only
             PLACE is a folder or s3://BUCKET/PREFIX, with --endpoint URL, --region REGION, --key-file FILE as in [backup];
-            without it, the one in [backup] of lightraft.toml""";
+            without PLACE, the one in [backup] of lightraft.toml, whose keys these options override""";
 
     private final PrintStream out;
     private final ArchiveCommand command;

@@ -44,13 +44,23 @@ final class PlaceOfCluster {
             throw new StartupException(
                     "name the place of the backup: " + cluster.file() + " has no block [backup]\n" + usage);
         }
-        return backup.place();
+        return applyOptions(backup.place(), line);
     }
 
     static PlaceSettings of(String word, CommandLine line) {
+        return applyOptions(new PlaceSettings(word, null, null, null), line);
+    }
+
+    /** Replaces each setting for which the command line has an option. */
+    private static PlaceSettings applyOptions(PlaceSettings place, CommandLine line) {
+        String endpoint = line.value(ENDPOINT);
+        String region = line.value(REGION);
         String keyFile = line.value(KEY_FILE);
         return new PlaceSettings(
-                word, line.value(ENDPOINT), line.value(REGION), keyFile == null ? null : CommandLine.path(keyFile));
+                place.to(),
+                endpoint == null ? place.endpoint() : endpoint,
+                region == null ? place.region() : region,
+                keyFile == null ? place.keyFile() : CommandLine.path(keyFile));
     }
 
     /** Returns the cluster's name from {@code lightraft.toml}, or "" if the command line names the place. */

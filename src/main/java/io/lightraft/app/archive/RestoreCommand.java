@@ -45,7 +45,7 @@ public final class RestoreCommand {
             restore [PLACE] [--to TIME | --index N] --node N    the data of node N, when all machines were lost
             --branch ID chooses a history that the command backups lists
             PLACE is a folder or s3://BUCKET/PREFIX, with --endpoint URL, --region REGION, --key-file FILE as in [backup];
-            without it, the one in [backup] of lightraft.toml""";
+            without PLACE, the one in [backup] of lightraft.toml, whose keys these options override""";
 
     private final PrintStream out;
     private final ArchiveCommand command;

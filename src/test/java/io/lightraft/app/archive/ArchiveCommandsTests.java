@@ -3,17 +3,21 @@ package io.lightraft.app.archive;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.app.command.CommandLine;
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.Branch;
+import io.lightraft.backup.place.api.PlaceSettings;
 import io.lightraft.backup.save.SavedCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,6 +163,27 @@ class ArchiveCommandsTests {
             arguments.addAll(List.of("--branch", branch.id()));
             assertThat(run("restore", arguments.toArray()).exitCode()).isZero();
         }
+    }
+
+    @Test
+    void eachOptionOfAPlaceReplacesItsKeyInTheFileAndNoOther() throws IOException {
+        Path config = config("test");
+        Files.writeString(config, "endpoint = 'e'\nregion = 'r'\nkeyFile = 'k'\n", StandardOpenOption.APPEND);
+        String to = backup.toString();
+
+        assertThat(place(config, "--endpoint=x")).isEqualTo(new PlaceSettings(to, "x", "r", Path.of("k")));
+        assertThat(place(config, "--region=x")).isEqualTo(new PlaceSettings(to, "e", "x", Path.of("k")));
+        assertThat(place(config, "--key-file=x")).isEqualTo(new PlaceSettings(to, "e", "r", Path.of("x")));
+        Path key = directory.resolve("old.key");
+        assertThat(run("restore", "--lightraft.config", config, "--key-file", key, restored)
+                        .text())
+                .contains(key.toString());
+    }
+
+    private static PlaceSettings place(Path config, String option) {
+        List<String> arguments = List.of("--lightraft.config=" + config, option);
+        CommandLine line = CommandLine.of(arguments, "", PlaceOfCluster.withOptions(), Set.of());
+        return PlaceOfCluster.of(null, line, key -> null, "");
     }
 
     private Path config(String cluster) throws IOException {
