@@ -1,5 +1,6 @@
 package io.lightraft.app;
 
+import io.lightraft.node.api.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,10 +12,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.springframework.util.FileSystemUtils;
 
@@ -33,7 +34,7 @@ public final class TrainingRun {
     private static final int CLIENTS = 8;
 
     private final PrintStream errors;
-    private final long seconds;
+    private final String seconds;
 
     /**
      * Creates the command.
@@ -42,7 +43,7 @@ public final class TrainingRun {
      */
     public TrainingRun(PrintStream errors, List<String> arguments) {
         this.errors = errors;
-        this.seconds = arguments.isEmpty() ? 0 : Long.parseLong(arguments.get(0));
+        this.seconds = arguments.isEmpty() ? "0" : arguments.get(0);
     }
 
     /**
@@ -51,6 +52,13 @@ public final class TrainingRun {
      * @return the exit code: 0 on success, or 1 with the reason printed
      */
     public int run() throws IOException {
+        Duration underLoad;
+        try {
+            underLoad = Duration.ofSeconds(Math.max(0, Long.parseLong(seconds)));
+        } catch (NumberFormatException e) {
+            errors.println(NAME + " takes a number of seconds, but got \"" + seconds + "\"");
+            return 1;
+        }
         Path directory = Files.createTempDirectory("lightraft-train-");
         Launcher launcher = new Launcher(errors);
         try {
@@ -67,7 +75,7 @@ public final class TrainingRun {
                 send(url + "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
                 send(url + "/actuator/health", "");
             }
-            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+            Deadline end = Deadline.in(underLoad);
             IntStream.range(0, CLIENTS)
                     .mapToObj(client -> CompletableFuture.runAsync(
                             () -> use(urls[client % NODES], end), task -> new Thread(task).start()))
@@ -81,12 +89,12 @@ public final class TrainingRun {
     }
 
     /** Sends typical application requests until the time is up. */
-    private static void use(String url, long endNanos) {
+    private static void use(String url, Deadline end) {
         try {
             do {
                 send(url + "/db/execute", "[[\"INSERT INTO t(b) VALUES(?)\", \"x\"]]");
                 send(url + "/db/query?level=linearizable", "[[\"SELECT * FROM t WHERE a = ?\", 1]]");
-            } while (System.nanoTime() < endNanos);
+            } while (!end.hasPassed());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
