@@ -154,7 +154,7 @@ public final class ConfigFile {
     private RaftTimings timings() {
         TomlBlock block = block("raft");
         RaftTimings raft = block.read(RaftTimings.DEFAULT);
-        if (raft.electionTimeoutMs() < 2 * raft.heartbeatIntervalMs()) {
+        if (raft.electionTimeoutMs() < 2L * raft.heartbeatIntervalMs()) {
             throw block.wrong(
                     "electionTimeoutMs",
                     "= " + raft.electionTimeoutMs() + " must be at least twice heartbeatIntervalMs = "

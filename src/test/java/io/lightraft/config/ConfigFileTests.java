@@ -338,6 +338,8 @@ class ConfigFileTests {
                                 + " or followers hold elections between two heartbeats");
         assertThat(refused(CLUSTER + NODE_0 + DRIVER + "[raft]\nelectionTimeoutMs = 100\n"))
                 .startsWith("lightraft.toml:10: raft.electionTimeoutMs = 100 must be at least twice");
+        assertThat(refused(CLUSTER + NODE_0 + DRIVER + "[raft]\nheartbeatIntervalMs = 2_000_000_000\n"))
+                .contains("must be at least twice");
     }
 
     @Test
