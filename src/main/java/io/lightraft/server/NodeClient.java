@@ -4,9 +4,12 @@ import io.lightraft.tls.CertificateFailure;
 import io.lightraft.tls.Tls;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class NodeClient {
 
     private static final String AUTHORIZATION = "Authorization";
+
+    /** What the http port accepts although a URI may not contain it: characters such as |, and a % that escapes nothing. */
+    private static final Pattern ILLEGAL_IN_URI = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]|%(?!\\p{XDigit}{2})");
 
     private final @Nullable Tls tls;
     private @Nullable HttpClient http;
@@ -40,10 +46,11 @@ public final class NodeClient {
     /** Begins a request to another node, with the same path, parameters and credentials as the given one. */
     public HttpRequest.Builder toSamePath(String address, HttpServletRequest request) {
         String query = request.getQueryString();
-        HttpRequest.Builder forwarded = HttpRequest.newBuilder(URI.create((tls == null ? "http://" : "https://")
-                + address
-                + request.getRequestURI()
-                + (query == null ? "" : "?" + query)));
+        String target = ILLEGAL_IN_URI
+                .matcher(request.getRequestURI() + (query == null ? "" : "?" + query))
+                .replaceAll(illegal -> URLEncoder.encode(illegal.group(), StandardCharsets.UTF_8));
+        HttpRequest.Builder forwarded =
+                HttpRequest.newBuilder(URI.create((tls == null ? "http://" : "https://") + address + target));
         String authorization = request.getHeader(AUTHORIZATION);
         return authorization == null ? forwarded : forwarded.header(AUTHORIZATION, authorization);
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.lightraft.server.OpenApiDocument;
 import io.lightraft.server.OpenApiDocument.Operation;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -347,5 +350,43 @@ class AdminTests {
         refuse(0, "POST", "members/change", "{\"demote\":[1],\"remove\":[1]}", 400, "twice");
         refuse(0, "POST", "members/change", "{\"remove\":[1,1]}", 400, "twice");
         refuse(0, "POST", "members/change", "{\"remove\":[0,1,2]}", 422, "no voter would be left");
+    }
+
+    @Test
+    void aFollowerAnswersAnOddRequestAsTheLeaderDoes() throws Exception {
+        awaitAllVoters();
+        int leader = cluster.awaitLeader();
+        Map<String, Integer> statusByQuery = new TreeMap<>(
+                Map.of("timeout=-5s", 400, "timeout=-1", 400, "timeout=2562047h", 422, "a=%", 422, "a=%zz%41", 422));
+        "\"<>[\\]^`{|}".chars().forEach(c -> statusByQuery.put("timeout=5s&a=" + (char) c, 422));
+
+        for (int node : List.of(leader, (leader + 1) % 3)) {
+            Map<String, Integer> answered = new TreeMap<>();
+            for (String query : statusByQuery.keySet()) {
+                answered.put(query, transferToNobody(node, query, ""));
+            }
+            assertThat(answered).as(node == leader ? "leader" : "follower").isEqualTo(statusByQuery);
+        }
+    }
+
+    @Test
+    void aCountOfForwardingsThatIsNotANumberIsABadRequest() throws Exception {
+        awaitAllVoters();
+        int follower = (cluster.awaitLeader() + 1) % 3;
+
+        assertThat(transferToNobody(follower, "", "Lightraft-Forwarded: x\r\n")).isEqualTo(400);
+    }
+
+    /** Returns the status. The request is written by hand, as Java's client would refuse to send it. */
+    private static int transferToNobody(int node, String query, String headers) throws IOException {
+        String body = "{\"nodeId\":7}";
+        try (Socket socket = new Socket("127.0.0.1", cluster.files.http(node))) {
+            socket.setSoTimeout(30_000);
+            String request = "POST /admin/leader?" + query + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: " + USER
+                    + "\r\n" + headers + "Content-Length: " + body.length() + "\r\n\r\n" + body;
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            byte[] statusLine = socket.getInputStream().readNBytes("HTTP/1.1 200".length());
+            return Integer.parseInt(new String(statusLine, StandardCharsets.UTF_8).split(" ")[1]);
+        }
     }
 }

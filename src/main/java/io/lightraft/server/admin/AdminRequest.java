@@ -41,8 +41,8 @@ record AdminRequest(ServerRequest request) {
             return otherwise;
         }
         Duration timeout = DurationText.parseOrSeconds(given);
-        if (timeout == null) {
-            throw Problem.badRequest("timeout is no duration. Write it as 500ms, 10s or 1m.");
+        if (timeout == null || timeout.isNegative()) {
+            throw Problem.badRequest("timeout must be a duration that is not negative, such as 500ms, 10s or 1m.");
         }
         return timeout;
     }

@@ -43,13 +43,14 @@ final class LeaderForwarding {
         if (now.leaderId() != null && now.leaderId() == now.nodeId()) {
             return here.handle(request);
         }
+        Duration timeout = new AdminRequest(request).timeout();
+        int hops = hops(request);
         String leader = leaderAddress(now);
-        int hops = Math.max(0, request.servletRequest().getIntHeader(HOPS_HEADER));
         if (hops >= MAX_HOPS) {
             throw unavailable("the leader is changing. Nothing was done; ask again.");
         }
         HttpRequest forwarded = client.toSamePath(leader, request.servletRequest())
-                .timeout(new AdminRequest(request).timeout().plus(TIMEOUT_MARGIN))
+                .timeout(timeout.plus(TIMEOUT_MARGIN))
                 .header(HOPS_HEADER, String.valueOf(hops + 1))
                 .method(request.method().name(), BodyPublishers.ofByteArray(new AdminRequest(request).body()))
                 .build();
@@ -68,6 +69,14 @@ final class LeaderForwarding {
             throw new ResponseStatusException(
                     HttpStatus.BAD_GATEWAY,
                     "the leader at " + leader + " gave no answer. See GET /admin/members before you ask again.");
+        }
+    }
+
+    private static int hops(ServerRequest request) {
+        try {
+            return Math.max(0, request.servletRequest().getIntHeader(HOPS_HEADER));
+        } catch (NumberFormatException e) {
+            throw Problem.badRequest("the header " + HOPS_HEADER + " must be a number. Only nodes need to set it.");
         }
     }
 

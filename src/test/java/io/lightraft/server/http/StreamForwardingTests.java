@@ -105,13 +105,13 @@ class StreamForwardingTests {
                         new MemberStatus(there, true, false, 42L, 0L, reachable))));
     }
 
-    private Socket ask() throws IOException {
+    private Socket ask(String query) throws IOException {
         Socket client = new Socket(InetAddress.getLoopbackAddress(), listener.port());
         client.setSoTimeout(20_000);
         String body = "{\"baton\":\"1.x\",\"batch\":{\"steps\":[]}}";
         client.getOutputStream()
-                .write(("POST /v3/cursor HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length() + "\r\n\r\n"
-                                + body)
+                .write(("POST /v3/cursor" + query + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length()
+                                + "\r\n\r\n" + body)
                         .getBytes(UTF_8));
         assertThat(client.getInputStream().readNBytes(5_000)).asString(UTF_8).startsWith("HTTP/1.1 200");
         return client;
@@ -119,15 +119,20 @@ class StreamForwardingTests {
 
     @Test
     void theOtherNodeIsLeftAloneWhenTheClientHasGone() throws Exception {
-        ask().close();
+        ask("").close();
         await().atMost(Duration.ofSeconds(20)).until(hungUp::isDone);
     }
 
     @Test
     void theClientIsLeftAloneWhenTheOtherNodeIsLost() throws Exception {
-        try (Socket client = ask()) {
+        try (Socket client = ask("")) {
             reachable(false);
             assertThat(client.getInputStream().readAllBytes()).hasSizeLessThan(2 * ROWS_BYTES);
         }
+    }
+
+    @Test
+    void everyCharacterThatThePortTakesInAQueryIsForwarded() throws Exception {
+        ask("?a=\"<>[\\]^`{|}").close();
     }
 }
