@@ -54,6 +54,7 @@ final class DotCommands {
             """;
 
     private static final Set<String> WITHOUT_ARGUMENT = Set.of(".continue", ".nodes", ".status");
+    private static final Set<String> WITHOUT_LOGIN = Set.of(SessionLogin.COMMAND, ".help", ".quit", ".exit");
 
     /** Commands of sqlite3 that are accepted and do nothing: they change how it prints, or what it protects. */
     private static final Set<String> WITHOUT_EFFECT =
@@ -104,9 +105,19 @@ final class DotCommands {
         return READS_FILE.matcher(command).lookingAt();
     }
 
+    /** Whether the command may only run after a login, if the cluster has users. */
+    static boolean needsLogin(String line) {
+        return !WITHOUT_LOGIN.contains(commandOf(line));
+    }
+
+    /** Returns the full name of a line's command, in lower case. */
+    private static String commandOf(String line) {
+        return expandAbbreviation(withoutSemicolon(line).split("\\s+", 2)[0].toLowerCase(Locale.ROOT));
+    }
+
     void dispatch(String line, TableWriter table) throws IOException {
         String[] words = withoutSemicolon(line).split("\\s+", 2);
-        String command = expandAbbreviation(words[0].toLowerCase(Locale.ROOT));
+        String command = commandOf(line);
         String argument = words.length > 1 ? words[1] : "";
         if (WITHOUT_ARGUMENT.contains(command) && !argument.isEmpty()) {
             table.error(command + " takes no argument, but got \"" + argument + "\". Usage: " + command);
@@ -120,7 +131,7 @@ final class DotCommands {
             case ".fullschema" -> schema.print("", table);
             case ".help" -> help(argument, table);
             case ".indexes", ".indices" -> schema.listIndexes(argument, table);
-            case SessionLogin.COMMAND -> login.run(argument, table);
+            case SessionLogin.COMMAND -> login.run(argument, line, table);
             case ".multiline" -> settings.multiline = onOrOff(command, argument, settings.multiline, table);
             case ".nodes" -> StatusTables.nodes(status.get(), table);
             case ".once" -> once(argument, table);

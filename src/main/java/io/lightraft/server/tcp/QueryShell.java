@@ -218,7 +218,7 @@ final class QueryShell implements StatementReader.Receiver {
     @Override
     public void command(String command, int line) throws IOException {
         runPending();
-        if (isOver() || !command.startsWith(SessionLogin.COMMAND) && !isLoggedIn()) {
+        if (isOver() || DotCommands.needsLogin(command) && !isLoggedIn()) {
             return;
         }
         TableWriter table = new TableWriter(out, line);

@@ -8,8 +8,8 @@ import io.lightraft.server.access.UsersUnknownException;
 import io.lightraft.server.tcp.table.TableWriter;
 import io.lightraft.sql.Session;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The login of an nc session. Confined to the session. */
@@ -17,6 +17,8 @@ final class SessionLogin {
 
     static final String COMMAND = ".login";
     static final String HOW = "log in with .login NAME PASSWORD, or .login TOKEN";
+
+    private static final Pattern NAME_AND_PASSWORD = Pattern.compile("\\S+\\s+(\\S+)\\s(.+)", Pattern.DOTALL);
 
     private final Login login;
     private final Session session;
@@ -42,12 +44,24 @@ final class SessionLogin {
         }
     }
 
-    void run(String argument, TableWriter table) throws IOException {
+    /**
+     * Logs in. A semicolon or a space around a password is usually typed out of habit, but may belong to it. So the
+     * password is tried without them first, and then exactly as typed. Each try counts as a guess.
+     *
+     * @param argument what follows the command, without spaces around it and semicolons at its end
+     * @param line the whole command, as typed
+     */
+    void run(String argument, String line, TableWriter table) throws IOException {
         String[] words = argument.split("\\s+", 2);
-        String header = words.length == 2 ? basic(words[0], words[1]) : "Bearer " + argument;
+        String header = words.length == 2 ? Login.basicHeader(words[0], words[1]) : "Bearer " + argument;
         User found;
         try {
             found = login.byHeader(header, address);
+            Matcher typed = NAME_AND_PASSWORD.matcher(line);
+            if (found == null && typed.matches()) {
+                header = Login.basicHeader(typed.group(1), typed.group(2));
+                found = login.byHeader(header, address); // if it is the same login, Login remembers the answer
+            }
         } catch (TooManyLoginsException | UsersUnknownException e) {
             table.error(String.valueOf(e.getMessage()));
             return;
@@ -64,10 +78,5 @@ final class SessionLogin {
             session.forbidWrites(!found.mayWrite());
             session.limitTo(found.limits());
         }
-    }
-
-    private static String basic(String name, String password) {
-        byte[] both = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
-        return "Basic " + Base64.getEncoder().encodeToString(both);
     }
 }

@@ -46,6 +46,34 @@ class SessionLoginTests extends ListenerTestSupport {
     }
 
     @Test
+    void aPasswordMayBeginOrEndWithWhatOtherCommandsDrop() throws IOException {
+        for (String password : new String[] {"password;", "password ", " password", ";;;;;;;;"}) {
+            users.save("ann", UserRole.READ, password, TIMEOUT);
+            try (NcClient client = dial()) {
+                client.send(".login ann " + password + "\r\nSELECT 7 AS a;\n.quit\n");
+
+                assertThat(client.readToEnd()).as(password).contains("| 7 |").doesNotContain("wrong");
+            }
+        }
+    }
+
+    @Test
+    void helpLoginAndQuitNeedNoLoginHoweverTheyAreWritten() throws IOException {
+        try (NcClient client = dial()) {
+            for (String help : new String[] {".help", ".HELP login", ".hel"}) {
+                assertThat(client.ask(help)).contains(".login NAME PASSWORD  ");
+            }
+            assertThat(client.ask(".LOGIN admin correct horse")).isEmpty();
+            assertThat(client.ask("SELECT 7 AS a")).contains("| 7 |");
+        }
+        try (NcClient client = dial()) {
+            client.send(".quit\n");
+
+            assertThat(client.readToEnd()).doesNotContain("log in");
+        }
+    }
+
+    @Test
     void whatIsNoLongerRightEndsItsSession() throws IOException {
         users.save("ann", UserRole.READ, "battery staple", TIMEOUT);
         String token = users.newToken("ann", Duration.ofDays(1), TIMEOUT);
