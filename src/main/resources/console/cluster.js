@@ -99,7 +99,7 @@ export default function cluster(root) {
   function card(node, state) {
     const report = node.report
     const leads = node.nodeId === state.leaderId
-    const role = !report ? 'No answer' : leads ? 'Leader' : node.role === 'LEARNER' ? 'Learner' : ROLES[report.role] ?? report.role
+    const role = !report ? 'No answer' : leads ? 'Leader' : node.role === 'LEARNER' ? 'Learner' : ROLES[report.role] ?? report.role ?? 'Voter'
     const problems = report?.problems ?? []
     return h('article.card.node', { 'data-tone': !report || report.health === 'DOWN' ? 'bad' : problems.length || node.behind ? 'warn' : 'good' },
       h('div.title', null,

@@ -92,5 +92,10 @@ public record ReplicaStatus(
             boolean leader,
             @Nullable Long matchIndex,
             @Nullable Long lag,
-            @Nullable Boolean reachable) {}
+            @Nullable Boolean reachable) {
+
+        public MemberRole role() {
+            return voter ? MemberRole.VOTER : MemberRole.LEARNER;
+        }
+    }
 }

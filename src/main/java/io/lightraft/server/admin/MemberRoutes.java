@@ -64,7 +64,7 @@ final class MemberRoutes {
     private static Map<String, Object> member(MemberStatus member) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("nodeId", member.member().nodeId());
-        fields.put("role", member.voter() ? "VOTER" : "LEARNER");
+        fields.put("role", member.role());
         fields.put("leader", member.leader());
         fields.put("clientAddress", member.member().clientAddress());
         fields.put("rpcAddress", member.member().rpcAddress());

@@ -2,6 +2,7 @@ package io.lightraft.server.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.node.api.Member;
+import io.lightraft.node.api.MemberRole;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,6 @@ public record ClusterState(
     /**
      * The state of one member.
      *
-     * @param role {@code VOTER} or {@code LEARNER}
      * @param connected whether the node that was asked is connected to this member
      * @param behind how many committed entries the member has not applied; 0 if it has applied all that were committed
      *     at the previous poll, a second ago or more
@@ -49,7 +49,7 @@ public record ClusterState(
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Node(
             int nodeId,
-            String role,
+            MemberRole role,
             String clientAddress,
             String rpcAddress,
             String httpAddress,
@@ -61,7 +61,7 @@ public record ClusterState(
             Member member = status.member();
             return new Node(
                     member.nodeId(),
-                    status.voter() ? "VOTER" : "LEARNER",
+                    status.role(),
                     member.clientAddress(),
                     member.rpcAddress(),
                     member.httpAddress(),
@@ -76,7 +76,7 @@ public record ClusterState(
         }
 
         public boolean votes() {
-            return role.equals("VOTER");
+            return role == MemberRole.VOTER;
         }
     }
 }

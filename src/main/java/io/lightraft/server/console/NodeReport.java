@@ -1,6 +1,8 @@
 package io.lightraft.server.console;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lightraft.node.api.NodeRole;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A node's report on itself, for the console of any node. It is sent as JSON, also between different releases: a field
  * that one side doesn't know is left out, or null.
  *
+ * @param role null if a later release reports a role that this one doesn't know
  * @param health {@code UP}, {@code OUT_OF_SERVICE} while it can't serve, or {@code DOWN}, as in {@code
  *     /actuator/health}
  * @param problems everything that is wrong with the node, in words
@@ -21,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 public record NodeReport(
         int nodeId,
         @Nullable String version,
-        String role,
+
+        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) @Nullable
+        NodeRole role,
+
         long term,
         @Nullable Integer leaderId,
         long commitIndex,

@@ -91,7 +91,7 @@ public final class NodeReporter {
         return new NodeReport(
                 now.nodeId(),
                 NodeReporter.class.getPackage().getImplementationVersion(),
-                now.role().name(),
+                now.role(),
                 now.term(),
                 now.leaderId(),
                 now.commitIndex(),

@@ -1,8 +1,13 @@
 package io.lightraft.server.console;
 
+import static io.lightraft.node.api.NodeRole.BLANK;
+import static io.lightraft.node.api.NodeRole.CANDIDATE;
+import static io.lightraft.node.api.NodeRole.FOLLOWER;
+import static io.lightraft.node.api.NodeRole.LEADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.Member;
+import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.console.ClusterState.Node;
 import io.lightraft.server.console.ClusterState.State;
@@ -13,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterSummaryTests {
 
-    private static NodeReport report(int id, String role, @Nullable Integer leader, String health, String... problems) {
+    private static NodeReport report(int id, NodeRole role, @Nullable Integer leader, String health, String... problems) {
         return new NodeReport(
                 id, null, role, 7, leader, 10, 10, 10, health, List.of(problems), null, null, 0, 0, 0, 0, null, null);
     }
@@ -28,7 +33,7 @@ class ClusterSummaryTests {
     }
 
     private static Node up(int id) {
-        return node(id, 0, report(id, id == 0 ? "LEADER" : "FOLLOWER", 0, "UP"));
+        return node(id, 0, report(id, id == 0 ? LEADER : FOLLOWER, 0, "UP"));
     }
 
     private static void assertSummary(State state, String words, Node... nodes) {
@@ -51,7 +56,7 @@ class ClusterSummaryTests {
                 "3 of 3 nodes agree; node 2 is 1,200 entries behind.",
                 up(0),
                 up(1),
-                node(2, 1200, report(2, "FOLLOWER", 0, "UP")));
+                node(2, 1200, report(2, FOLLOWER, 0, "UP")));
         assertSummary(
                 State.IMPAIRED,
                 "2 of 3 nodes agree; node 2 does not answer. If one more fails, nothing can be written.",
@@ -82,24 +87,24 @@ class ClusterSummaryTests {
     @Test
     void theLeaderIsTheOneThatTheNewestTermHas() {
         NodeReport deposed = new NodeReport(
-                0, null, "LEADER", 6, 0, 10, 10, 10, "UP", List.of(), null, null, 0, 0, 0, 0, null, null);
-        Node two = node(2, 0, report(2, "FOLLOWER", 1, "UP"));
+                0, null, LEADER, 6, 0, 10, 10, 10, "UP", List.of(), null, null, 0, 0, 0, 0, null, null);
+        Node two = node(2, 0, report(2, FOLLOWER, 1, "UP"));
         assertSummary(
                 State.IMPAIRED,
                 "2 of 3 nodes agree; node 0 follows another leader.",
                 node(0, 0, deposed),
-                node(1, 0, report(1, "LEADER", 1, "UP")),
+                node(1, 0, report(1, LEADER, 1, "UP")),
                 two);
         assertSummary(
                 State.IMPAIRED,
                 "2 of 3 nodes agree; node 1 is connected, but does not tell how it is.",
-                node(0, 0, report(0, "FOLLOWER", 1, "UP")),
+                node(0, 0, report(0, FOLLOWER, 1, "UP")),
                 node(1, 0, null, true),
                 two);
         assertSummary(
                 State.DOWN,
                 "No leader: an election is under way.",
-                node(0, 0, report(0, "FOLLOWER", 1, "UP")),
+                node(0, 0, report(0, FOLLOWER, 1, "UP")),
                 node(1, 0, null),
                 two);
     }
@@ -110,20 +115,20 @@ class ClusterSummaryTests {
                 State.IMPAIRED,
                 "2 of 3 nodes agree; node 1 says: the disk is full.",
                 up(0),
-                node(1, 0, report(1, "FOLLOWER", 0, "OUT_OF_SERVICE", "the disk is full.", "more")),
+                node(1, 0, report(1, FOLLOWER, 0, "OUT_OF_SERVICE", "the disk is full.", "more")),
                 up(2));
         assertSummary(
                 State.IMPAIRED,
                 "2 of 3 nodes agree; node 1 follows another leader.",
                 up(0),
-                node(1, 0, report(1, "FOLLOWER", 2, "UP")),
+                node(1, 0, report(1, FOLLOWER, 2, "UP")),
                 up(2));
     }
 
     @Test
     void whatSeveralSayStandsThereOnce() {
         Node[] nodes = Stream.of(0, 1, 2)
-                .map(id -> node(id, 0, report(id, id == 0 ? "LEADER" : "FOLLOWER", 0, "UP", "the disk is slow")))
+                .map(id -> node(id, 0, report(id, id == 0 ? LEADER : FOLLOWER, 0, "UP", "the disk is slow")))
                 .toArray(Node[]::new);
         assertSummary(State.IMPAIRED, "3 of 3 nodes agree; all say: the disk is slow.", nodes);
         assertSummary(
@@ -146,13 +151,13 @@ class ClusterSummaryTests {
                 State.DOWN,
                 "No leader: an election is under way.",
                 Stream.of(0, 1, 2)
-                        .map(id -> node(id, 0, report(id, "CANDIDATE", null, "OUT_OF_SERVICE", "no leader is known")))
+                        .map(id -> node(id, 0, report(id, CANDIDATE, null, "OUT_OF_SERVICE", "no leader is known")))
                         .toArray(Node[]::new));
     }
 
     @Test
     void aNodeWithoutAClusterSaysWhatItWaitsFor() {
-        NodeReport blank = report(0, "BLANK", null, "OUT_OF_SERVICE", "waits for node 1");
+        NodeReport blank = report(0, BLANK, null, "OUT_OF_SERVICE", "waits for node 1");
         assertThat(ClusterSummary.of(List.of(), blank))
                 .isEqualTo(new ClusterSummary(State.DOWN, "This node does not serve: waits for node 1.", null));
         assertThat(ClusterSummary.of(List.of(), null).words())

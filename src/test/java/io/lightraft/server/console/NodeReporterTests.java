@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class NodeReporterTests {
 
@@ -35,6 +36,20 @@ class NodeReporterTests {
         disk.complete(new NodeReporter.Findings(null, List.of(), null, null));
         assertThat(first.join().health()).isEqualTo("UP");
         assertThat(reporter.report().health()).isEqualTo("UP");
+    }
+
+    @Test
+    void aRoleTravelsByItsNameAndOneOfALaterReleaseDoesNotSpoilTheReport() throws IOException {
+        NodeReporter.Findings none = new NodeReporter.Findings(null, List.of(), null, null);
+        NodeReporter reporter = new NodeReporter(() -> STATUS, () -> none, new Latencies(), Path.of("x"), () -> 0);
+        JsonMapper json = new JsonMapper();
+        String sent = json.writeValueAsString(reporter.report());
+
+        assertThat(sent).contains("\"role\":\"LEADER\"");
+        assertThat(json.readValue(sent, NodeReport.class).role()).isEqualTo(NodeRole.LEADER);
+        NodeReport later = json.readValue(sent.replace("LEADER", "WITNESS"), NodeReport.class);
+        assertThat(later.role()).isNull();
+        assertThat(later.isUp()).isTrue();
     }
 
     private static NodeReport report(NodeReporter reporter) {

@@ -2,6 +2,7 @@ package io.lightraft.server.http.actuator;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.node.api.Member;
+import io.lightraft.node.api.MemberRole;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import java.util.List;
@@ -77,14 +78,13 @@ public final class RaftEndpoint {
     /**
      * A node of the cluster; what this node does not know about it is left out.
      *
-     * @param role {@code VOTER} or {@code LEARNER}
      * @param matchIndex how far its log is known to match the leader's; only the leader knows
      * @param lag entries by which it is behind the leader's log; only the leader knows
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record MemberDescriptor(
             int nodeId,
-            String role,
+            MemberRole role,
             boolean leader,
             String clientAddress,
             String rpcAddress,
@@ -97,7 +97,7 @@ public final class RaftEndpoint {
             Member member = status.member();
             return new MemberDescriptor(
                     member.nodeId(),
-                    status.voter() ? "VOTER" : "LEARNER",
+                    status.role(),
                     status.leader(),
                     member.clientAddress(),
                     member.rpcAddress(),
