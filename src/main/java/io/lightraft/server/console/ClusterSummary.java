@@ -78,7 +78,7 @@ record ClusterSummary(State state, String words, @Nullable Leader leader) {
     private static String whyNobodyLeads(List<Node> nodes) {
         return nodes.stream()
                 .map(Node::report)
-                .filter(report -> report != null && report.health().equals("DOWN"))
+                .filter(report -> report != null && report.isDown())
                 .map(report -> name(report.nodeId())
                         + (report.problems().isEmpty() ? " does not serve" : " says: " + firstProblem(report)))
                 .findFirst()

@@ -2,6 +2,7 @@ package io.lightraft.server.console;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lightraft.node.api.NodeHealth;
 import io.lightraft.node.api.NodeRole;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,10 @@ public record NodeReport(
         @Nullable Double unsavedSeconds) {
 
     boolean isUp() {
-        return health.equals("UP");
+        return health.equals(NodeHealth.State.UP.name());
+    }
+
+    boolean isDown() {
+        return health.equals(NodeHealth.State.DOWN.name());
     }
 }

@@ -1,5 +1,6 @@
 package io.lightraft.server.console;
 
+import io.lightraft.node.api.NodeHealth;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.sql.file.Directories;
 import io.lightraft.sql.latency.Latencies;
@@ -85,6 +86,7 @@ public final class NodeReporter {
 
     private NodeReport make() {
         ReplicaStatus now = status.get();
+        NodeHealth health = NodeHealth.of(now);
         Findings known = surroundings.get();
         WriteRate.Rate rate = writes.sample();
         File disk = Directories.of(database).toFile();
@@ -97,8 +99,8 @@ public final class NodeReporter {
                 now.commitIndex(),
                 now.lastApplied(),
                 now.lastLogIndex(),
-                now.failure() != null || known.quarantine() != null ? "DOWN" : now.ready() ? "UP" : "OUT_OF_SERVICE",
-                problems(now, known),
+                (known.quarantine() == null ? health.state() : NodeHealth.State.DOWN).name(),
+                problems(now, health, known),
                 rate == null ? null : rate.perSecond(),
                 rate == null ? null : rate.slowestMillis(),
                 disk.getTotalSpace(),
@@ -109,18 +111,15 @@ public final class NodeReporter {
                 known.unsavedSeconds());
     }
 
-    private static List<String> problems(ReplicaStatus now, Findings known) {
+    private static List<String> problems(ReplicaStatus now, NodeHealth health, Findings known) {
         List<String> problems = new ArrayList<>();
-        Stream.of(
-                        now.failure() == null ? null : "stopped: " + now.failure(),
-                        known.quarantine(),
-                        now.impediment(),
-                        now.clocks())
+        Stream.of(health.isDown() ? health.reason() : null, known.quarantine(), now.impediment(), now.clocks())
                 .filter(Objects::nonNull)
                 .forEach(problems::add);
         problems.addAll(known.alarms());
-        if (problems.isEmpty() && !now.ready()) {
-            problems.add(now.leaderId() == null ? "no leader is known" : "has not caught up yet");
+        String reason = health.reason();
+        if (problems.isEmpty() && reason != null) {
+            problems.add(reason);
         }
         Long daysLeft = known.certificateDaysLeft();
         if (daysLeft != null && daysLeft < CERTIFICATE_WARNING_DAYS) {

@@ -1,5 +1,6 @@
 package io.lightraft.server.http.actuator;
 
+import io.lightraft.node.api.NodeHealth;
 import io.lightraft.node.api.ReplicaStatus;
 import org.springframework.boot.health.contributor.Health;
 
@@ -10,9 +11,9 @@ final class RaftHealth {
 
     /** Up unless a failure stopped the node: then only a restart, or a repair, helps. */
     static Health liveness(ReplicaStatus status) {
-        String failure = status.failure();
-        if (failure != null) {
-            return Health.down().withDetail("reason", "stopped: " + failure).build();
+        NodeHealth node = NodeHealth.of(status);
+        if (node.isDown()) {
+            return builder(node).build();
         }
         Health.Builder health = Health.up().withDetail("role", status.role().name());
         if (status.impediment() != null) {
@@ -26,19 +27,8 @@ final class RaftHealth {
 
     /** Up when the node knows a leader and has caught up. Out of service means that waiting is enough. */
     static Health readiness(ReplicaStatus status) {
-        Health.Builder health;
+        Health.Builder health = builder(NodeHealth.of(status));
         Integer leaderId = status.leaderId();
-        if (status.failure() != null) {
-            health = Health.down().withDetail("reason", "stopped: " + status.failure());
-        } else if (status.impediment() != null && !status.ready()) {
-            health = Health.outOfService().withDetail("reason", status.impediment());
-        } else if (leaderId == null) {
-            health = Health.outOfService().withDetail("reason", "no leader is known");
-        } else if (!status.ready()) {
-            health = Health.outOfService().withDetail("reason", "has not caught up yet");
-        } else {
-            health = Health.up();
-        }
         if (leaderId != null) {
             health.withDetail("leaderId", leaderId);
         }
@@ -47,5 +37,11 @@ final class RaftHealth {
                 .withDetail("lastApplied", status.lastApplied())
                 .withDetail("commitIndex", status.commitIndex())
                 .build();
+    }
+
+    private static Health.Builder builder(NodeHealth node) {
+        Health.Builder health = Health.status(node.state().name());
+        String reason = node.reason();
+        return reason == null ? health : health.withDetail("reason", reason);
     }
 }
