@@ -45,7 +45,7 @@ class BackupConfiguration {
         }
         if (config.keyFile() == null) {
             log.info(
-                    "[backup] has no keyFile: who can read {} can read all data, and the hashes of the users' passwords",
+                    "[backup] has no keyFile: whoever can read {} can read all data, and the hashes of the users' passwords",
                     config.to());
         }
         return new ContinuousBackup(

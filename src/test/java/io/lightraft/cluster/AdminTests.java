@@ -334,7 +334,7 @@ class AdminTests {
         int leader = cluster.awaitLeader();
         refuse(0, "GET", "nothing", "", 404, "GET /admin/members");
         refuse(0, "PUT", "members", "", 404, "no PUT /admin/members");
-        refuse(0, "POST", "leader", "{", 400, "no JSON");
+        refuse(0, "POST", "leader", "{", 400, "not JSON");
         refuse(0, "POST", "leader", "[1]", 400, "JSON object");
         refuse(0, "POST", "leader", "{\"nodeId\":1,\"nodeId\":2}", 400, "Duplicate");
         refuse(0, "POST", "leader", "{\"node\":1}", 400, "nodeId");
@@ -342,7 +342,7 @@ class AdminTests {
         refuse(0, "POST", "leader", "{\"nodeId\":7}", 422, "no voter");
         refuse(0, "POST", "members", "{\"nodeId\":1}", 422, "already");
         refuse(0, "POST", "members", "{\"nodeId\":7}", 422, "lightraft.toml");
-        refuse(0, "DELETE", "members/x", "", 400, "no index");
+        refuse(0, "DELETE", "members/x", "", 400, "not the index");
         refuse(0, "POST", "members/" + leader + "/promote", "", 422, "already");
         refuse(0, "POST", "members/7/demote", "", 422, "no member");
         refuse(0, "POST", "members/change", "{\"demote\":[0,1,2]}", 422, "no voter would be left");

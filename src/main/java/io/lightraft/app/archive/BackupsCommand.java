@@ -162,7 +162,7 @@ public final class BackupsCommand {
                                 .collect(Collectors.joining(", ")));
             }
             out.println("restore " + (branches.size() > 1 ? "--branch " + branch.id() + " " : "")
-                    + "--index N gives the state behind entry N; to be without a statement, take the index before it");
+                    + "--index N gives the state after entry N; to leave a statement out, take the index before it");
         }
         return ArchiveCommand.DONE;
     }

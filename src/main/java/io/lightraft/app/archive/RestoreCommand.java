@@ -116,7 +116,7 @@ public final class RestoreCommand {
             throw new StartupException(
                     time != null
                             ? "give --to or --index, not both"
-                            : "--index " + index + " is no index of the log, a number from 1 on");
+                            : "--index " + index + " is not an index of the log, a number from 1 on");
         }
         return Target.index(Long.parseLong(index));
     }

@@ -39,7 +39,7 @@ final class TimeParser {
         Matcher parts = FORMAT.matcher(text.strip());
         if (!parts.matches()) {
             throw new StartupException(
-                    "\"" + text + "\" is no time: write it as " + now.truncatedTo(ChronoUnit.SECONDS) + " (UTC)");
+                    "\"" + text + "\" is not a time: write it as " + now.truncatedTo(ChronoUnit.SECONDS) + " (UTC)");
         }
         try {
             LocalDate day = LocalDate.parse(parts.group(1));
@@ -56,7 +56,7 @@ final class TimeParser {
             return time.atZone(ZoneId.of(zone.contains("/") ? parts.group(3) : zone))
                     .toInstant();
         } catch (DateTimeException e) {
-            throw new StartupException("\"" + text + "\" is no time: " + e.getMessage());
+            throw new StartupException("\"" + text + "\" is not a time: " + e.getMessage());
         }
     }
 

@@ -49,7 +49,7 @@ public final class ReplicaMeters implements MeterBinder {
         gauge(
                 registry,
                 "lightraft.raft.waiting.writers",
-                "On the leader: who waits until a transaction has written",
+                "On the leader: how many writers wait for a transaction's write lock",
                 now -> now.counts().waitingWriters());
         counter(
                 registry,

@@ -37,7 +37,7 @@ record RemoteCommand(String name, String usage, Set<String> flags, PrintStream e
     static final String OPTIONS = """
             URL is a node, such as https://ann@10.77.0.1:4001; without it, the first of lightraft.toml that answers
             --password-file FILE    the password of the user in URL, or of admin
-            --ca CERTIFICATE        of the authority that the nodes' certificates are of""";
+            --ca CERTIFICATE        of the authority that issued the nodes' certificates""";
 
     private static final int DONE = 0;
     private static final int FAILED = 1;

@@ -132,7 +132,7 @@ final class LogSaver {
                 throw new IOException("entry " + (begunAt + 1) + " of this node's log can't be read");
             }
             now = entries.isEmpty()
-                    ? begin(applied, null, "nobody can run the log behind index " + now.savedIndex() + " any more")
+                    ? begin(applied, null, "nobody can run the log after index " + now.savedIndex() + " any more")
                     : save(entries, now);
         }
         progress = now;
@@ -201,7 +201,7 @@ final class LogSaver {
                 digest = last.after();
                 boolean isOwn = folder.id().equals(own) && !archive.isContinued(folder);
                 FolderName next = isOwn ? folder : folder.next(clock.get(), last.last());
-                logger.info("the backup goes on in folder {} of {}, behind index {}", next, place, last.last());
+                logger.info("the backup goes on in folder {} of {}, after index {}", next, place, last.last());
                 return new Progress(
                         branch.continuedIn(next).withoutPieces(),
                         branch.pieces().get(0).first() - 1,

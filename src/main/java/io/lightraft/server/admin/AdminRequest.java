@@ -56,7 +56,7 @@ record AdminRequest(ServerRequest request) {
     int pathNodeId() {
         String text = request.pathVariable("id");
         if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > MAX_NODE_ID) {
-            throw Problem.badRequest("'" + text + "' is no index of a node, a number from 0 to " + MAX_NODE_ID + ".");
+            throw Problem.badRequest("'" + text + "' is not the index of a node, a number from 0 to " + MAX_NODE_ID + ".");
         }
         return Integer.parseInt(text);
     }
@@ -77,7 +77,7 @@ record AdminRequest(ServerRequest request) {
                 return json;
             }
         } catch (JacksonException e) {
-            throw Problem.badRequest("the body is no JSON: " + e.getOriginalMessage());
+            throw Problem.badRequest("the body is not JSON: " + e.getOriginalMessage());
         }
         throw Problem.badRequest("the body must be a JSON object, as {\"nodeId\":1}.");
     }

@@ -45,7 +45,7 @@ final class Problem {
             return known.getBody();
         } else if (failure instanceof BadRequestException) { // thrown by Tomcat while it reads a body
             status = HttpStatus.BAD_REQUEST;
-            detail = "the body is no valid HTTP, or ends too early: " + detail;
+            detail = "the body is not valid HTTP, or ends too early: " + detail;
         } else if (failure instanceof ReplicaException.Rejected) {
             status = HttpStatus.UNPROCESSABLE_CONTENT;
         } else if (failure instanceof ReplicaException.Busy) {

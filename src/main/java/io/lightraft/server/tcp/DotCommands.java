@@ -34,7 +34,7 @@ final class DotCommands {
                                   off: COMMIT commits what succeeded, as in sqlite3
             .consistency [LEVEL]  show or set how fresh reads are: %s;
                                   none 2s: but not if the leader was last heard of longer ago
-            .continue             let writes run again. None runs behind one that this cluster refused or
+            .continue             let writes run again. None runs after one that this cluster refused or
                                   could not do, as it may rely on it
             .exit                 end the session
             .help                 this text
@@ -232,7 +232,7 @@ final class DotCommands {
         Duration freshness = words.length > 1 ? DurationText.parseOrSeconds(words[1]) : null;
         if (words.length > 1 && freshness == null) {
             table.error(
-                    "\"" + words[1] + "\" is no time. Usage: .consistency none TIME, such as 500ms, 2s or 1m, since the"
+                    "\"" + words[1] + "\" is not a duration. Usage: .consistency none TIME, such as 500ms, 2s or 1m, since the"
                             + " leader was last heard of.");
             return;
         }

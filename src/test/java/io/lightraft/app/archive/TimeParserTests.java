@@ -41,11 +41,11 @@ class TimeParserTests {
             value = {
                 "2026-12-22 18:29:00 | has no zone: write 2026-12-22T18:29Z for UTC, or 2026-12-22T18:29+01:00 for",
                 "2026-12-22 | is a whole day: name the time, as in 2026-12-22T18:29:00Z",
-                "yesterday | is no time: write it as 2026-12-23T08:00:00Z (UTC)",
-                "18:29 | is no time: write it as 2026-12-23T08:00:00Z (UTC)",
-                "2026-02-30T18:29:00Z | is no time: ",
-                "2026-12-22T25:00:00Z | is no time: ",
-                "2026-12-22T18:29:00 PST | is no time: ",
+                "yesterday | is not a time: write it as 2026-12-23T08:00:00Z (UTC)",
+                "18:29 | is not a time: write it as 2026-12-23T08:00:00Z (UTC)",
+                "2026-02-30T18:29:00Z | is not a time: ",
+                "2026-12-22T25:00:00Z | is not a time: ",
+                "2026-12-22T18:29:00 PST | is not a time: ",
             })
     void whereItIsNotClearTheAnswerSaysWhatToType(String text, String advice) {
         assertThatThrownBy(() -> parse(text))

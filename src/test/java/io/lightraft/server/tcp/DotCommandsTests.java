@@ -166,7 +166,7 @@ class DotCommandsTests extends ListenerTestSupport {
             assertThat(client.ask(".consistency")).isEqualTo("none 500ms\n");
             client.ask("SELECT 1");
             assertThat(client.ask(".consistency none soon"))
-                    .isEqualTo(error("\"soon\" is no time. Usage: .consistency none"
+                    .isEqualTo(error("\"soon\" is not a duration. Usage: .consistency none"
                             + " TIME, such as 500ms, 2s or 1m, since the leader was last heard of."));
             assertThat(client.ask(".consistency weak 1s"))
                     .isEqualTo(error("only reads of level none have a freshness. Usage: .consistency none 2s"));

@@ -71,7 +71,7 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
 
     private static HttpUrl amazon(String region) throws PlaceException {
         if (!region.matches("[A-Za-z0-9-]+")) {
-            throw PlaceException.permanent("'" + region + "' is no region: one is called eu-central-1, say", null);
+            throw PlaceException.permanent("'" + region + "' is not a region, such as eu-central-1", null);
         }
         return HttpUrl.get("https://s3." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : ""));
     }
