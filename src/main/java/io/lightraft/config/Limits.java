@@ -15,7 +15,7 @@ import io.lightraft.sql.transaction.TransactionLimits;
  * @param steps the most steps of SQLite's virtual machine that one write may take as a log entry; a heavier write is
  *     run as a transaction first
  * @param keyLifetimeMs how long an idempotency key is remembered
- * @param timeoutMs how long a statement may wait for its result, unless the client sets a timeout
+ * @param timeoutMs how long a statement of an nc session may wait for other writers or nodes
  * @param slowStatementMs statements that take longer are logged; 0 turns this off
  * @param transactionIdleMs for this and the remaining components, see {@link TransactionLimits}
  */
@@ -36,8 +36,7 @@ public record Limits(
         @Range int workMs,
         @Range(min = 1024, max = MAX_BYTES) int transactionBytes) {
 
-    @SuppressWarnings("UnusedVariable") // the annotations above use it
-    private static final int MAX_BYTES = 1 << 30;
+    static final int MAX_BYTES = 1 << 30;
 
     public static final Limits DEFAULT = new Limits(
             64 << 20,
