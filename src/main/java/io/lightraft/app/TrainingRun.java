@@ -1,5 +1,6 @@
 package io.lightraft.app;
 
+import io.lightraft.app.command.ExitCode;
 import io.lightraft.node.api.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +58,7 @@ public final class TrainingRun {
             underLoad = Duration.ofSeconds(Math.max(0, Long.parseLong(seconds)));
         } catch (NumberFormatException e) {
             errors.println(NAME + " takes a number of seconds, but got \"" + seconds + "\"");
-            return 1;
+            return ExitCode.FAILED;
         }
         Path directory = Files.createTempDirectory("lightraft-train-");
         Launcher launcher = new Launcher(errors);
@@ -68,7 +69,7 @@ public final class TrainingRun {
                 "--lightraft.config=" + file, "--logging.level.root=off", "--logging.level.io.lightraft=off"
             };
             if (!launcher.start(arguments, name -> null)) {
-                return 1;
+                return ExitCode.FAILED;
             }
             String[] urls = {"http://127.0.0.1:" + ports.get(2), "http://127.0.0.1:" + ports.get(5)};
             for (String url : urls) {
@@ -81,7 +82,7 @@ public final class TrainingRun {
                             () -> use(urls[client % NODES], end), task -> new Thread(task).start()))
                     .toList()
                     .forEach(CompletableFuture::join);
-            return 0;
+            return ExitCode.DONE;
         } finally {
             launcher.stop();
             FileSystemUtils.deleteRecursively(directory);

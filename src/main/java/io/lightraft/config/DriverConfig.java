@@ -3,6 +3,7 @@ package io.lightraft.config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -64,6 +65,18 @@ public record DriverConfig(
             }
         }
         return existing;
+    }
+
+    /** Gives a node's files to the owner of another path: root may run a command on them, and another user the node. */
+    public void giveToOwnerOf(Path model, int nodeIndex) {
+        try {
+            UserPrincipal owner = Files.getOwner(model);
+            for (Path file : existing(nodeIndex)) {
+                Files.setOwner(file, owner);
+            }
+        } catch (IOException e) {
+            // Only root may change owners. On start, the node checks that it can write its files, and says what to do.
+        }
     }
 
     /** The directory that holds the data files of the nodes. */

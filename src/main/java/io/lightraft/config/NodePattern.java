@@ -53,7 +53,8 @@ public record NodePattern(String host, HostPort client, HostPort rpc, HostPort h
         return digits.matches("[0-9]|[1-9][0-9]") ? digits : null;
     }
 
-    private static String firstLabel(String name) {
+    /** Returns a host name up to its first dot. */
+    public static String firstLabel(String name) {
         int dot = name.indexOf('.');
         return dot < 0 ? name : name.substring(0, dot);
     }

@@ -1,5 +1,6 @@
 package io.lightraft.app.archive;
 
+import io.lightraft.app.command.ExitCode;
 import io.lightraft.backup.restore.RestoreProgress;
 import io.lightraft.config.FileErrors;
 import io.lightraft.config.StartupException;
@@ -9,9 +10,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Common code of {@code restore} and {@code backups}: prints their progress, and failures in one line. */
 final class ArchiveCommand {
-
-    static final int DONE = 0;
-    static final int FAILED = 1;
 
     interface Work {
 
@@ -41,7 +39,7 @@ final class ArchiveCommand {
             endLine();
             errors.println(name + " failed: " + FileErrors.reason(e));
         }
-        return FAILED;
+        return ExitCode.FAILED;
     }
 
     /** Returns a listener that prints the progress once a second, overwriting the same line. */

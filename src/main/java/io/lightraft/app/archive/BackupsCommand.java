@@ -1,6 +1,9 @@
 package io.lightraft.app.archive;
 
+import static io.lightraft.backup.restore.Restore.time;
+
 import io.lightraft.app.command.CommandLine;
+import io.lightraft.app.command.ExitCode;
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
@@ -18,7 +21,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -111,7 +113,7 @@ public final class BackupsCommand {
                     .map(proof -> "  proven " + time(proof.atMillis()) + ", up to index " + proof.index())
                     .orElse("  not proven yet: backups --check does it now"));
         }
-        return ArchiveCommand.DONE;
+        return ExitCode.DONE;
     }
 
     private void listRanges(Branch branch) {
@@ -164,7 +166,7 @@ public final class BackupsCommand {
             out.println("restore " + (branches.size() > 1 ? "--branch " + branch.id() + " " : "")
                     + "--index N gives the state after entry N; to leave a statement out, take the index before it");
         }
-        return ArchiveCommand.DONE;
+        return ExitCode.DONE;
     }
 
     private int check(Place place, List<Branch> branches) throws IOException {
@@ -182,7 +184,7 @@ public final class BackupsCommand {
                     others++;
                 }
             }
-            return good > 0 && others == 0 ? ArchiveCommand.DONE : ArchiveCommand.FAILED;
+            return good > 0 && others == 0 ? ExitCode.DONE : ExitCode.FAILED;
         } finally {
             FileSystemUtils.deleteRecursively(scratch);
         }
@@ -214,9 +216,5 @@ public final class BackupsCommand {
         out.println("  what can be restored:" + (inspection.usable().copies().isEmpty() ? " nothing" : ""));
         listRanges(inspection.usable());
         return false;
-    }
-
-    private static String time(long millis) {
-        return Instant.ofEpochMilli(millis).toString();
     }
 }

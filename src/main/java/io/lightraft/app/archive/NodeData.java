@@ -16,7 +16,6 @@ import io.lightraft.storage.segment.LogIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.UUID;
 
 /** Creates the data files of an empty node from a restored database. */
@@ -50,7 +49,7 @@ record NodeData(ClusterConfig cluster, NodeConfig node) {
             return restored;
         } finally {
             DatabaseCopies.delete(file);
-            keepOwner(driver);
+            driver.giveToOwnerOf(driver.directory(), node.index());
         }
     }
 
@@ -64,18 +63,6 @@ record NodeData(ClusterConfig cluster, NodeConfig node) {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
-        }
-    }
-
-    /** Gives the new files to the data directory's owner: root may run this command, and another user the node. */
-    private void keepOwner(DriverConfig driver) {
-        try {
-            UserPrincipal owner = Files.getOwner(driver.directory());
-            for (Path made : driver.existing(node.index())) {
-                Files.setOwner(made, owner);
-            }
-        } catch (IOException e) {
-            // Only root may change owners. On start, the node checks that it can write its files, and says what to do.
         }
     }
 }

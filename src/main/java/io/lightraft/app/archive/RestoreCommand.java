@@ -1,6 +1,7 @@
 package io.lightraft.app.archive;
 
 import io.lightraft.app.command.CommandLine;
+import io.lightraft.app.command.ExitCode;
 import io.lightraft.app.start.StartOptions;
 import io.lightraft.app.start.ThisMachine;
 import io.lightraft.backup.archive.BackupOrigin;
@@ -21,7 +22,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -95,7 +95,7 @@ public final class RestoreCommand {
             DatabaseCopies.removeInternalTables(unfinished);
             DatabaseCopies.place(unfinished, file);
             printResult(restored, name + " has");
-            return ArchiveCommand.DONE;
+            return ExitCode.DONE;
         } finally {
             DatabaseCopies.delete(unfinished);
         }
@@ -125,7 +125,7 @@ public final class RestoreCommand {
         command.endLine();
         restored.remarks().forEach(out::println);
         out.println(what + " the state of index " + restored.index() + "; its newest write is of "
-                + Instant.ofEpochMilli(restored.clockMillis()));
+                + Restore.time(restored.clockMillis()));
     }
 
     private int toNode(CommandLine line, UnaryOperator<@Nullable String> properties) throws IOException {
@@ -153,7 +153,7 @@ public final class RestoreCommand {
                     + (cluster.pattern() == null
                             ? ", and add it: POST /admin/members {\"nodeId\":N}."
                             : ": it adds itself."));
-            return ArchiveCommand.DONE;
+            return ExitCode.DONE;
         }
     }
 }

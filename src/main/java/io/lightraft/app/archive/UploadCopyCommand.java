@@ -1,6 +1,7 @@
 package io.lightraft.app.archive;
 
 import io.lightraft.app.command.CommandLine;
+import io.lightraft.app.command.ExitCode;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.place.Places;
@@ -54,10 +55,10 @@ public final class UploadCopyCommand {
             }
             upload.prove(scratch);
             out.println(CopyProcess.PROVEN + System.currentTimeMillis());
-            return ArchiveCommand.DONE;
+            return ExitCode.DONE;
         } catch (IOException | RuntimeException e) {
             out.println(CopyProcess.FAILED + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
-            return ArchiveCommand.FAILED;
+            return ExitCode.FAILED;
         } finally {
             delete(scratch);
         }
@@ -79,7 +80,7 @@ public final class UploadCopyCommand {
                     }
                     delete(file);
                     delete(scratch);
-                    Runtime.getRuntime().halt(ArchiveCommand.FAILED);
+                    Runtime.getRuntime().halt(ExitCode.FAILED);
                 },
                 "node-watch");
         thread.setDaemon(true);

@@ -1,4 +1,4 @@
-/** Parses the arguments that follow the name of a command. */
+/** What all commands share: how their arguments are parsed, and their exit codes. */
 @NullMarked
 package io.lightraft.app.command;
 

@@ -1,5 +1,6 @@
 package io.lightraft.app.offline;
 
+import io.lightraft.app.command.ExitCode;
 import io.lightraft.app.start.StartupFailure;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -14,9 +15,6 @@ import org.slf4j.MDC;
  * @param failure the prefix of the error message when the command fails
  */
 record OfflineCommand(String name, String failure, PrintStream errors) {
-
-    static final int DONE = 0;
-    static final int FAILED = 1;
 
     interface Work {
 
@@ -41,10 +39,10 @@ record OfflineCommand(String name, String failure, PrintStream errors) {
                     node == null
                             ? String.valueOf(e.getMessage())
                             : failure + ": " + StartupFailure.of(e, node.node()).line());
-            return FAILED;
+            return ExitCode.FAILED;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return FAILED;
+            return ExitCode.FAILED;
         } finally {
             if (node != null) {
                 node.keepOwner();

@@ -10,10 +10,8 @@ import io.lightraft.sql.file.NativeLibrary;
 import io.lightraft.storage.DurableLog;
 import io.lightraft.storage.segment.LogIdentity;
 import io.lightraft.storage.segment.StorageException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -55,14 +53,7 @@ public record OfflineNode(ClusterConfig cluster, NodeConfig node) {
 
     /** Gives files that root has written to the owner of the other files, as the node couldn't use them otherwise. */
     void keepOwner() {
-        try {
-            UserPrincipal owner = Files.getOwner(log()); // this directory is never replaced, only its files
-            for (Path file : cluster.driver().existing(index())) {
-                Files.setOwner(file, owner);
-            }
-        } catch (IOException e) {
-            // Only root may change owners. On start, the node checks that it can write its files, and says what to do.
-        }
+        cluster.driver().giveToOwnerOf(log(), index()); // this directory is never replaced, only its files
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.lightraft.app.offline;
 
+import io.lightraft.app.command.ExitCode;
 import io.lightraft.config.DriverConfig;
 import io.lightraft.config.StartupException;
 import io.lightraft.node.snapshot.QuorumRecovery;
@@ -80,7 +81,7 @@ public final class RecoverCommand {
                 if (recovery.isDone(node.node().member())) {
                     out.println("node " + node.index() + " is the only voter already. Start it; other nodes "
                             + (addThemselves ? "add themselves." : "are added with POST /admin/members."));
-                    return OfflineCommand.DONE;
+                    return ExitCode.DONE;
                 }
                 QuorumRecovery.Plan plan = recovery.plan(node.node().member(), UUID.randomUUID());
                 if (plan.lastIndex() == 0) {
@@ -97,7 +98,7 @@ public final class RecoverCommand {
                         + (addThemselves
                                 ? "and start it: it adds itself."
                                 : "start it and add it: POST /admin/members {\"nodeId\":N}."));
-                return OfflineCommand.DONE;
+                return ExitCode.DONE;
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.lightraft.app.offline;
 
+import io.lightraft.app.command.ExitCode;
 import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.storage.DurableLog;
 import java.io.PrintStream;
@@ -46,7 +47,7 @@ public final class SkipCommand {
         others.removeIf(argument -> argument.startsWith(INDEX));
         if (!index.matches("[1-9]\\d{0,17}")) {
             errors.println("skip needs --index=N, the index of the entry that stops the node");
-            return OfflineCommand.FAILED;
+            return ExitCode.FAILED;
         }
         return new OfflineCommand(NAME, "nothing was recorded", errors)
                 .run(others.toArray(String[]::new), properties, node -> record(node, Long.parseLong(index)));
@@ -62,6 +63,6 @@ public final class SkipCommand {
         }
         out.println("node " + node.index() + " will apply entry " + index
                 + " as one that does nothing. Give every other node the same command, then start them.");
-        return OfflineCommand.DONE;
+        return ExitCode.DONE;
     }
 }

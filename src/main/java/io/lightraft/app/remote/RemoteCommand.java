@@ -1,6 +1,7 @@
 package io.lightraft.app.remote;
 
 import io.lightraft.app.command.CommandLine;
+import io.lightraft.app.command.ExitCode;
 import io.lightraft.config.FileErrors;
 import io.lightraft.config.StartupException;
 import io.lightraft.server.access.Login;
@@ -39,8 +40,6 @@ record RemoteCommand(String name, String usage, Set<String> flags, PrintStream e
             --password-file FILE    the password of the user in URL, or of admin
             --ca CERTIFICATE        of the authority that issued the nodes' certificates""";
 
-    private static final int DONE = 0;
-    private static final int FAILED = 1;
     private static final String CA = "--ca";
     private static final String PASSWORD_FILE = "--password-file";
     private static final Pattern PASSWORD_IN_URL = Pattern.compile(":(?!/).*@", Pattern.DOTALL);
@@ -78,7 +77,7 @@ record RemoteCommand(String name, String usage, Set<String> flags, PrintStream e
             HttpClient http = client.build();
             URI node = nodes.choose(http, ca != null);
             work.on(new RemoteNode(node, authorization(node, line.value(PASSWORD_FILE)), http), file, line.flags());
-            return DONE;
+            return ExitCode.DONE;
         } catch (StartupException e) {
             failure = String.valueOf(e.getMessage());
         } catch (URISyntaxException e) {
@@ -95,10 +94,10 @@ record RemoteCommand(String name, String usage, Set<String> flags, PrintStream e
             failure = name + " failed: " + FileErrors.reason(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return FAILED;
+            return ExitCode.FAILED;
         }
         errors.println(withoutPasswords(failure, arguments));
-        return FAILED;
+        return ExitCode.FAILED;
     }
 
     /** A URL in the wrong position is taken for a file or an option, and a message may then repeat it. */

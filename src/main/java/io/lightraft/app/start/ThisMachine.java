@@ -1,5 +1,6 @@
 package io.lightraft.app.start;
 
+import io.lightraft.config.NodePattern;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -44,12 +45,7 @@ public record ThisMachine(String name, Predicate<String> addresses) {
 
     /** Whether a host name and this machine's name are the same up to the first dot. */
     public boolean isCalled(String host) {
-        return !name.isEmpty() && firstLabel(host).equalsIgnoreCase(firstLabel(name));
-    }
-
-    private static String firstLabel(String host) {
-        int dot = host.indexOf('.');
-        return dot < 0 ? host : host.substring(0, dot);
+        return !name.isEmpty() && NodePattern.firstLabel(host).equalsIgnoreCase(NodePattern.firstLabel(name));
     }
 
     boolean hasAddress(String host) {

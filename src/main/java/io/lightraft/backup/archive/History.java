@@ -133,10 +133,7 @@ public final class History implements AutoCloseable {
     private LoadedPiece read(PieceName name) throws IOException {
         Piece piece = name.read(place);
         HistoryDigest after = piece.after();
-        PieceName ofContent = piece.name(name.folder(), after, name.loads());
-        if (!ofContent.equals(name)) {
-            throw new IOException(name.path() + " has the content of " + ofContent);
-        }
+        name.check(piece, after);
         return new LoadedPiece(piece, after);
     }
 

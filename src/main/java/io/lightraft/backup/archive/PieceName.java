@@ -71,7 +71,16 @@ public record PieceName(
      */
     public void check(Place place) throws IOException {
         Piece piece = read(place);
-        PieceName ofContent = piece.name(folder, piece.after(), loads);
+        check(piece, piece.after());
+    }
+
+    /**
+     * Checks that a piece that has been read matches this name.
+     *
+     * @param after the piece's digest, which is costly to compute again
+     */
+    void check(Piece piece, HistoryDigest after) throws IOException {
+        PieceName ofContent = piece.name(folder, after, loads);
         if (!ofContent.equals(this)) {
             throw new IOException(path() + " has the content of " + ofContent);
         }

@@ -296,7 +296,8 @@ public final class Restore {
                 .orElse(0);
     }
 
-    static String time(long millis) {
+    /** Formats a time of the log for a message, in a form that {@code restore --to} accepts. */
+    public static String time(long millis) {
         return Instant.ofEpochMilli(millis).toString();
     }
 }

@@ -26,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,23 +111,18 @@ public final class ContinuousBackup implements AutoCloseable {
         this.log = new NodeLog(replica, durableLog, state);
         this.firstApplied = replica.appliedIndex();
         this.copies = new CopyDispatcher(nodeId);
+        Supplier<BackupOrigin> origin = () -> BackupOrigin.here(cluster, state.lineage());
         this.maker = new CopyMaker(
-                new CopyMaker.Source(
-                        state,
-                        state.file(),
-                        log,
-                        replica::quarantine,
-                        () -> BackupOrigin.here(cluster, state.lineage())),
+                new CopyMaker.Source(state, state.file(), log, replica::quarantine, origin),
                 place,
                 options.place(),
                 directory,
                 nodeId);
-        this.saver = new LogSaver(place, log, () -> BackupOrigin.here(cluster, state.lineage()), Instant::now);
+        this.saver = new LogSaver(place, log, origin, Instant::now);
         if (firstApplied <= EmptyState.INDEX) {
             saver.beginWith(new EmptyState(directory, options.limits()));
         }
-        this.leader = new SavingLeader(
-                place, options, () -> BackupOrigin.here(cluster, state.lineage()), work(), saver, copies);
+        this.leader = new SavingLeader(place, options, origin, work(), saver, copies);
         saving = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(nodeId, "backup"));
         reporting = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(nodeId, "backup-tell"));
     }
