@@ -215,9 +215,14 @@ public final class CommandExecutor implements AutoCloseable {
             counts.failed((lost.containsKey(number) || runner.ran()) && head.countsRows());
             if (failed.code() > 0 && (failed.code() & 0xFF) == SqlErrors.CONSTRAINT) {
                 // SQLite has already undone what it should; OR FAIL and RAISE(FAIL) keep the earlier changes.
+                StatementResult.Failed complaint =
+                        lost.containsKey(number) ? null : runner.complaintOfFailed(statement, head);
+                if (complaint != null) {
+                    afterFailure(ROLLBACK_TO, number, failed);
+                }
                 afterFailure(RELEASE, number, failed);
                 counts.undone(rowidBefore);
-                return result;
+                return complaint != null ? complaint : result;
             }
             if (failed.code() == SqlErrors.FULL) {
                 afterFailure(ROLLBACK_TO, number, failed);

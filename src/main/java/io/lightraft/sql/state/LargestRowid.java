@@ -11,6 +11,7 @@ import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.WrittenTables;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,18 +33,17 @@ import org.jspecify.annotations.Nullable;
 final class LargestRowid {
 
     private static final String LARGEST = "9223372036854775807";
-    private static final List<String> ALIASES = List.of("rowid", "_rowid_", "oid");
-    private static final Set<String> BEHIND_SET = Set.of("WHERE", "FROM", "RETURNING");
 
-    private static final String KEY = "SELECT name FROM pragma_table_info(?) WHERE pk = 1 AND upper(type) = 'INTEGER'";
     /** Lists the tables whose definitions do, or don't, contain the word rowid, depending on the parameter. */
     private static final String TABLES =
-            "SELECT name FROM sqlite_schema WHERE type = 'table' AND ifnull(instr(lower(sql), 'rowid'), 0) > 0 = ?";
+            "SELECT name FROM main.sqlite_schema WHERE type = 'table' AND ifnull(instr(lower(sql), 'rowid'), 0) > 0 = ?";
 
     private static final String DEFINITION =
-            "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
+            "SELECT sql FROM %s.sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
 
-    private static final String COLUMNS = "SELECT lower(name) FROM pragma_table_info(?)";
+    private static final String MENTIONS = "SELECT EXISTS(SELECT 1 FROM main.sqlite_schema WHERE instr(lower(sql), ?1)"
+            + " UNION ALL SELECT 1 FROM temp.sqlite_schema WHERE instr(lower(sql), ?1))";
+
     private static final String TRIGGERS =
             "SELECT sql FROM main.sqlite_schema WHERE type = 'trigger' UNION ALL SELECT sql FROM temp.sqlite_schema"
                     + " WHERE type = 'trigger'";
@@ -56,10 +56,10 @@ final class LargestRowid {
             "SELECT f.\"table\", t.name, EXISTS(SELECT 1 FROM pragma_table_info(t.name) c"
                     + " WHERE c.pk = 1 AND upper(c.type) = 'INTEGER' AND c.name = f.\"from\" COLLATE NOCASE)"
                     + " FROM main.sqlite_schema t, pragma_foreign_key_list(t.name) f"
-                    + " WHERE t.type = 'table' AND instr(lower(t.sql), 'references') AND (f.on_update IN ('CASCADE', 'SET DEFAULT') OR f.on_delete <> 'NO ACTION')";
+                    + " WHERE t.type = 'table' AND instr(lower(t.sql), 'references')"
+                    + " AND (f.on_update <> 'NO ACTION' OR f.on_delete <> 'NO ACTION')";
 
     private static final int MAX_KNOWN = 500;
-    private static final int MAX_KNOWN_CHARS = 1_000;
 
     private final WriteConnection writer;
     private final SessionCounts counts;
@@ -73,12 +73,16 @@ final class LargestRowid {
 
     private @Nullable Map<String, Set<String>> triggers;
 
-    private final Map<String, String> keys = new HashMap<>();
-    private final Map<String, String> rowids = new HashMap<>();
-    /** Caches whether a statement sets the rowid, by its text. Clients send the same few statements again and again. */
-    private final Map<String, Boolean> updates = new HashMap<>();
+    /** The results of {@link #probes}, by table. */
+    private final Map<String, List<String>> probes = new HashMap<>();
+    /** Whether any definition contains a word, by that word. */
+    private final Map<String, Boolean> wordsOfSchema = new HashMap<>();
     /** The tables that have had the largest rowid since this connection was opened; null until first needed. */
     private @Nullable Set<String> tablesWithLargestRowid;
+    /** Whether that set has ever had a table. If not, no schema change or rollback can add one. */
+    private boolean everFound;
+    /** Whether the current statement may update rows of its table, and the table lacked the largest rowid before. */
+    private boolean mayGainIt;
 
     /**
      * Creates the check for a writer.
@@ -95,12 +99,20 @@ final class LargestRowid {
     void forgetSchema() {
         written = null;
         triggers = null;
-        keys.clear();
-        rowids.clear();
-        updates.clear();
-        if (tablesWithLargestRowid != null && !tablesWithLargestRowid.isEmpty()) {
+        probes.clear();
+        wordsOfSchema.clear();
+        if (everFound) {
             tablesWithLargestRowid = null; // a table may have been renamed
         }
+    }
+
+    /**
+     * Looks at the table of a statement that is about to run. Whether an update sets the rowid is not read from its
+     * text, as there are too many ways to write that: the table is compared before and after.
+     */
+    void before(SqlHead head, Statement statement) throws SQLException {
+        String table = head.table();
+        mayGainIt = table != null && head.countsRows() && mayUpdate(head, statement.sql()) && !isIn(table);
     }
 
     /** Checks a statement that has just run. Returns an error message if it wrote the largest rowid, or else null. */
@@ -113,23 +125,38 @@ final class LargestRowid {
         boolean suspect = counts.rowid() == Long.MAX_VALUE
                 || counts.rowsAffected() > 1
                 || isGiven(Long.MAX_VALUE, statement)
-                || thorough && mayUpdate(head, statement.sql()) && changesKnownKey(table, statement.sql());
-        if (suspect && isIn(table, thorough ? rowid(table) : "rowid")) {
+                || mayGainIt;
+        if (suspect && (thorough ? isIn(table) : isInByOlderRules(table))) {
             return complaint(table);
         }
-        if (thorough) {
-            for (String other : others(table, head, statement.sql())) {
-                if (isIn(other, rowid(other))) {
-                    return complaint(other);
-                }
+        return thorough ? complaintOfOthers(table, head, statement) : null;
+    }
+
+    /** The same for a statement that has violated a constraint. OR FAIL and RAISE(FAIL) keep what it wrote so far. */
+    @Nullable
+    String complaintOfFailed(SqlHead head, Statement statement) throws SQLException {
+        String table = head.table();
+        if (!thorough
+                || table == null
+                || !head.countsRows()
+                || !(mentions(statement.sql(), "fail") || schemaMentions("fail"))) {
+            return null;
+        }
+        return isIn(table) ? complaint(table) : complaintOfOthers(table, head, statement);
+    }
+
+    private @Nullable String complaintOfOthers(String table, SqlHead head, Statement statement) throws SQLException {
+        for (String other : others(table, head, statement.sql())) {
+            if (isIn(other)) {
+                return complaint(other);
             }
         }
         return null;
     }
 
     private static String complaint(String table) {
-        return "the rowid " + LARGEST + " can't be used in table \"" + table + "\": behind it SQLite picks rowids"
-                + " by chance, on each node another one; use a smaller one, or declare the key AUTOINCREMENT";
+        return "the rowid " + LARGEST + " can't be used in table \"" + table + "\": after it SQLite picks rowids"
+                + " at random, differently on each node; use a smaller one, or declare the key AUTOINCREMENT";
     }
 
     private static boolean isGiven(long rowid, Statement statement) {
@@ -139,51 +166,19 @@ final class LargestRowid {
     }
 
     private static boolean mayUpdate(SqlHead head, String sql) {
-        return head.verb().equals("UPDATE") || sql.contains("ONFLICT") || sql.contains("onflict");
+        return head.verb().equals("UPDATE") || mentions(sql, "conflict");
     }
 
-    private boolean changesKnownKey(String table, String sql) throws SQLException {
-        if (sql.length() > MAX_KNOWN_CHARS) {
-            return changesKey(table, sql);
-        }
-        Boolean known = updates.get(sql);
+    /** Whether a lower-case word appears anywhere in a text, in any case, even inside a string or another word. */
+    private static boolean mentions(String sql, String word) {
+        return sql.toLowerCase(Locale.ROOT).contains(word);
+    }
+
+    private boolean schemaMentions(String word) throws SQLException {
+        Boolean known = wordsOfSchema.get(word);
         if (known == null) {
-            known = changesKey(table, sql);
-            if (updates.size() == MAX_KNOWN) {
-                updates.clear();
-            }
-            updates.put(sql, known);
-        }
-        return known;
-    }
-
-    /** Whether an UPDATE or an upsert sets the rowid, or the column that is its alias. */
-    private boolean changesKey(String table, String sql) throws SQLException {
-        SqlLexer lexer = new SqlLexer(sql);
-        boolean sets = false;
-        for (Token token = lexer.next(); token != null; token = lexer.next()) {
-            if (!token.isName()) {
-                continue;
-            }
-            String name = token.text();
-            if (token.isWord("SET")) {
-                sets = true;
-            } else if (sets && BEHIND_SET.contains(name.toUpperCase(Locale.ROOT))) {
-                sets = false;
-            } else if (sets && (ALIASES.contains(name.toLowerCase(Locale.ROOT)) || name.equalsIgnoreCase(key(table)))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Returns the column that is an alias of the rowid, or an empty string if there is none. */
-    private String key(String table) throws SQLException {
-        String known = keys.get(table);
-        if (known == null) {
-            List<String> found = writer.jdbc().queryForList(KEY, String.class, table);
-            known = found.isEmpty() ? "" : found.get(0);
-            keys.put(table, known);
+            known = writer.number(MENTIONS, word) > 0;
+            wordsOfSchema.put(word, known);
         }
         return known;
     }
@@ -193,8 +188,10 @@ final class LargestRowid {
         String name = table.toLowerCase(Locale.ROOT);
         // Reading the foreign keys of every table is slow. Skip it for plain INSERTs, which migrations use to log
         // steps.
-        boolean onlyInserts =
-                head.verb().equals("INSERT") && !mayUpdate(head, sql) && !sql.contains(" OR ") && !sql.contains(" or ");
+        boolean onlyInserts = head.verb().equals("INSERT")
+                && !mayUpdate(head, sql)
+                && !mentions(sql, "replace")
+                && !schemaMentions("conflict");
         return onlyInserts && !ofTriggers().containsKey(name)
                 ? Set.of()
                 : written().getOrDefault(name, Set.of());
@@ -273,10 +270,10 @@ final class LargestRowid {
         Set<String> tables = new LinkedHashSet<>(List.of(table));
         tables.addAll(others(table, head, statement.sql()));
         for (String some : tables) {
-            if (tablesWithLargestRowid().contains(some) && isIn(some, rowid(some)) && draws(some, statement)) {
+            if (tablesWithLargestRowid().contains(some) && isIn(some) && draws(some, statement)) {
                 return "table \"" + some + "\" has a row with the rowid " + LARGEST
-                        + ": behind it SQLite picks rowids by"
-                        + " chance, on each node another one; give that row another one first: UPDATE \"" + some
+                        + ": after it SQLite picks rowids at random, differently on each node; give that row another"
+                        + " rowid first: UPDATE \"" + some
                         + "\" SET rowid = ... WHERE rowid = " + LARGEST;
             }
         }
@@ -327,8 +324,9 @@ final class LargestRowid {
             known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
             for (boolean named : new boolean[] {false, true}) { // reading every table's columns is slow
                 for (String table : writer.jdbc().queryForList(TABLES, String.class, named)) {
-                    if (isIn(table, named ? rowid(table) : "rowid")) {
+                    if ((named || finds(probe("main." + Token.quoted(table), "rowid"))) && isIn(table)) {
                         known.add(table);
+                        everFound = true;
                     }
                 }
             }
@@ -337,27 +335,62 @@ final class LargestRowid {
         return known;
     }
 
-    /**
-     * Returns a name that refers to the table's rowid. Any table, with or without rowids, may have a column called
-     * rowid.
-     */
-    private String rowid(String table) throws SQLException {
-        String known = rowids.get(table);
+    /** Whether a table of this name has the largest rowid, and no AUTOINCREMENT. */
+    private boolean isIn(String table) throws SQLException {
+        for (String probe : probes(table)) {
+            if (finds(probe)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isInByOlderRules(String table) throws SQLException {
+        return finds(probe(Token.quoted(table), "rowid"))
+                && definitions("main", table).stream()
+                        .noneMatch(sql -> sql.toUpperCase(Locale.ROOT).contains(" AUTOINCREMENT"));
+    }
+
+    /** Returns the queries that look for the largest rowid. A temporary table may have the name of a lasting one. */
+    private List<String> probes(String table) throws SQLException {
+        List<String> known = probes.get(table);
         if (known == null) {
-            List<String> columns = writer.jdbc().queryForList(COLUMNS, String.class, table);
-            known = ALIASES.stream()
-                    .filter(alias -> !columns.contains(alias))
-                    .findFirst()
-                    .orElse("rowid");
-            rowids.put(table, known);
+            known = new ArrayList<>();
+            for (String schema : List.of("main", "temp")) {
+                if (definitions(schema, table).stream().anyMatch(sql -> !hasSequence(sql))) {
+                    addProbe(known, schema, table);
+                }
+            }
+            if (probes.size() == MAX_KNOWN) {
+                probes.clear();
+            }
+            probes.put(table, known);
         }
         return known;
     }
 
-    private boolean isIn(String table, String rowid) throws SQLException {
+    private void addProbe(List<String> queries, String schema, String table) throws SQLException {
         try {
-            return writer.number("SELECT 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " = " + LARGEST) > 0
-                    && !hasSequence(table);
+            String rowid = Rowids.name(writer.connection(), schema, table);
+            if (rowid != null) {
+                String probe = probe(schema + "." + Token.quoted(table), rowid);
+                writer.connection().prepareStatement(probe).close();
+                queries.add(probe);
+            }
+        } catch (SQLException e) {
+            if (!SqlErrors.isDeterministic(e)) {
+                throw e;
+            } // else the table has no rowids, or is a virtual table that can't be opened
+        }
+    }
+
+    private static String probe(String table, String rowid) {
+        return "SELECT 1 FROM " + table + " WHERE " + rowid + " = " + LARGEST;
+    }
+
+    private boolean finds(String probe) throws SQLException {
+        try {
+            return writer.number(probe) > 0;
         } catch (SQLException e) {
             if (SqlErrors.isDeterministic(e)) {
                 return false; // the table has no rowids
@@ -366,10 +399,11 @@ final class LargestRowid {
         }
     }
 
-    private boolean hasSequence(String table) {
-        return writer.jdbc().queryForList(DEFINITION, String.class, table).stream()
-                .anyMatch(sql -> thorough
-                        ? SqlLexer.tokens(sql).stream().anyMatch(token -> token.isWord("AUTOINCREMENT"))
-                        : sql.toUpperCase(Locale.ROOT).contains(" AUTOINCREMENT"));
+    private List<String> definitions(String schema, String table) {
+        return writer.jdbc().queryForList(DEFINITION.formatted(schema), String.class, table);
+    }
+
+    private static boolean hasSequence(String definition) {
+        return SqlLexer.tokens(definition).stream().anyMatch(token -> token.isWord("AUTOINCREMENT"));
     }
 }

@@ -191,8 +191,20 @@ final class StatementRunner implements AutoCloseable {
     /** Checks a statement before it runs. Returns the failure to report, or null if it may run. */
     private StatementResult.@Nullable Failed complaint(Statement statement, SqlHead head) throws SQLException {
         StatementResult.Failed complaint = schema.complaint(statement.sql(), head);
-        String draws = complaint == null ? largest.checkRandomRowids(head, statement) : null;
-        return draws == null ? complaint : new StatementResult.Failed(SqlErrors.REFUSED, draws);
+        if (complaint != null) {
+            return complaint;
+        }
+        largest.before(head, statement);
+        return refusal(largest.checkRandomRowids(head, statement));
+    }
+
+    /** Checks what a statement has kept after violating a constraint. Returns the reason to undo that, or null. */
+    StatementResult.@Nullable Failed complaintOfFailed(Statement statement, SqlHead head) throws SQLException {
+        return refusal(largest.complaintOfFailed(head, statement));
+    }
+
+    private static StatementResult.@Nullable Failed refusal(@Nullable String message) {
+        return message == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, message);
     }
 
     /**

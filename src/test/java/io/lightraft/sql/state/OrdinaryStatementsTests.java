@@ -186,6 +186,7 @@ class OrdinaryStatementsTests {
                         failed -> assertThat(failed.message())
                                 .startsWith("table \"k\" has a row with the rowid 9223372036854775807")
                                 .endsWith("UPDATE \"k\" SET rowid = ... WHERE rowid = 9223372036854775807"));
+        assertThat(nodes.run("UPDATE k SET v = 2 WHERE id > 7").get(0)).isInstanceOf(Changed.class);
         assertThat(nodes.run(
                         "INSERT INTO k VALUES(5, 1)", "UPDATE k SET id = 7 WHERE id > 7", "INSERT INTO k(v) VALUES(1)"))
                 .containsExactly(new Changed(1, 5), new Changed(1, 5), new Changed(1, 8));

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +123,63 @@ class SameOnEveryNodeTests {
                 .isInstanceOfSatisfying(
                         Failed.class, failed -> assertThat(failed.message()).contains("can't be used in table \"c\""));
         assertThat(nodes.run("INSERT INTO c(v) VALUES('y')")).containsExactly(new Changed(1, 2));
+    }
+
+    /** Each script ends with the write; # stands for the largest rowid, which no text spells out. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE t SET a = (SELECT max(a) FROM t), id = #",
+                "UPDATE t SET a = a IS DISTINCT FROM 2, id = #",
+                "UPDATE t SET (a, 'id') = (2, #)",
+                "UPDATE t SET a = \"where\", /* FROM */ [_rowid_] = #",
+                "INSERT INTO t(id) VALUES(1) ON ConFlict DO UPDATE SET id = #",
+                "INSERT OR FAIL INTO t(id) VALUES(#), (1)",
+                "CREATE TRIGGER r AFTER UPDATE ON t BEGIN SELECT RAISE(FAIL, 'no');END; UPDATE t SET id = #",
+                "CREATE TABLE u(id INTEGER PRIMARY KEY, rowid, oid, _rowid_); INSERT INTO u(id) VALUES(#)",
+                "CREATE TABLE u(id INTEGER PRIMARY KEY, rowid AS (1)); INSERT INTO u VALUES(#)",
+                "CREATE TABLE p(k UNIQUE); CREATE TABLE c(k REFERENCES p(k) ON DELETE CASCADE);"
+                        + " CREATE TRIGGER r AFTER DELETE ON c BEGIN UPDATE t SET id = #;END;"
+                        + " INSERT INTO p VALUES(1); INSERT INTO c VALUES(1); INSERT Or Replace INTO p VALUES(1)",
+                "CREATE TABLE p(k UNIQUE ON CONFLICT REPLACE); CREATE TABLE c(k REFERENCES p(k) ON DELETE CASCADE);"
+                        + " CREATE TRIGGER r AFTER DELETE ON c BEGIN UPDATE t SET id = #;END;"
+                        + " INSERT INTO p VALUES(1); INSERT INTO c VALUES(1); INSERT INTO p VALUES(1)",
+                "CREATE TABLE p(k UNIQUE); CREATE TABLE c(k REFERENCES p(k) ON UPDATE SET NULL);"
+                        + " CREATE TRIGGER r AFTER UPDATE ON c BEGIN UPDATE t SET id = #;END;"
+                        + " INSERT INTO p VALUES(1); INSERT INTO c VALUES(1); UPDATE p SET k = 2"
+            })
+    void theLargestRowidIsRefusedHoweverItIsWritten(String script) throws Exception {
+        List<Statement> statements = Stream.of(
+                        ("CREATE TABLE t(id INTEGER PRIMARY KEY, a UNIQUE, \"where\"); INSERT INTO t VALUES(1, 1, 1); "
+                                        + script.replace("#", "9223372036854775806 + 1"))
+                                .split("; "))
+                .map(Statement::of)
+                .toList();
+        SessionValues keys = new SessionValues(0L, 0, Settings.NONE.with(Setting.FOREIGN_KEYS, true));
+        assertThat(nodes.run(new Command.Write(statements, Mode.EACH, keys, null)))
+                .hasSameSizeAs(statements)
+                .last()
+                .isInstanceOfSatisfying(
+                        Failed.class, failed -> assertThat(failed.message()).contains("can't be used in table"));
+        assertThat(nodes.value("SELECT max(id) FROM t")).isEqualTo(1L);
+    }
+
+    @Test
+    void theLargestRowidIsKnownAgainWhenItsRemovalIsUndone() throws Exception {
+        nodes.run("CREATE TABLE t(id INTEGER PRIMARY KEY, v)");
+        nodes.edit("INSERT INTO t VALUES(9223372036854775807, 'of a file that was loaded')");
+        nodes.runAsTransaction(
+                "SAVEPOINT s", "DELETE FROM t", "CREATE TABLE u(a)", "INSERT INTO u VALUES(1)", "ROLLBACK TO s",
+                "INSERT INTO t(v) VALUES(1)");
+        assertThat(nodes.value("SELECT count(*) FROM t")).isEqualTo(1L);
+    }
+
+    @Test
+    void aTemporaryTableDoesNotHideTheLargestRowid() throws Exception {
+        nodes.run("CREATE TABLE t(id INTEGER PRIMARY KEY)");
+        nodes.runAsTransaction(
+                "CREATE TEMP TABLE t(a)", "INSERT INTO main.t VALUES(9223372036854775807)", "DROP TABLE temp.t");
+        assertThat(nodes.value("SELECT count(*) FROM t")).isEqualTo(0L);
     }
 
     /** It is never less than the longest definition. */
