@@ -91,12 +91,14 @@ class LongTextStatementsTests {
     }
 
     @Test
-    void aLargeDocumentTakesALargePatch() throws IOException {
-        String patched =
-                "length(json_patch(a, b)) FROM (WITH RECURSIVE r(n) AS (VALUES(1) UNION ALL SELECT n + 1 FROM r LIMIT"
-                        + " 40000) SELECT json_group_object('a' || n, n) AS a, json_group_object('b' || n, n) AS b FROM r)";
-        assertThat(run("SELECT " + patched)).endsWith("row [1155577] / end");
-        assertThat(run("INSERT INTO doc(n) SELECT " + patched)).isEqualTo("changed 1 4");
+    void aPatchedDocumentStaysJson() throws IOException {
+        String patched = "json_array(json_patch(json_object('a', body), '{}'))";
+        run("UPDATE doc SET n = " + patched);
+        run("BEGIN");
+        run("UPDATE doc SET n = " + patched + " WHERE id = 1");
+        run("COMMIT");
+        assertThat(run("SELECT DISTINCT json_type(n, '$[0]') AS t FROM doc"))
+                .isEqualTo("columns [t] / row [object] / end");
     }
 
     @Test

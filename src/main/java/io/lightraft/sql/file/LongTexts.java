@@ -36,11 +36,10 @@ public final class LongTexts {
             "charindex", 4_000,
             "strfilter", 4_000,
             "unhex", 20_000,
-            "json_patch", 20_000,
             "instr", 200_000,
             "replace", 200_000);
 
-    private static final String LAST_LETTERS = "mxrehMXREH";
+    private static final String LAST_LETTERS = "mxreMXRE";
 
     /** How often a reader checks the schema. Missing a brand-new definition only makes a statement slow. */
     private static final long POLL_NANOS = 100_000_000;

@@ -1,6 +1,5 @@
 package io.lightraft.sql.function;
 
-import io.lightraft.sql.command.SqlErrors;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -13,12 +12,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.core.Codes;
 import org.sqlite.core.DB;
 
 /**
  * Text functions that return the same results as SQLite's, but in linear rather than quadratic time. SQLite's own can't
  * be interrupted and take hours on long texts. On short texts they are ten times faster, so these are installed only on
  * a connection that has met long texts.
+ *
+ * <p>No function that returns JSON can be among them. SQLite marks such a result with a subtype, which the driver can't
+ * set, and without which json_array() and the like take it for a string.
  */
 public final class LongTextFunctions extends Function {
 
@@ -30,9 +33,6 @@ public final class LongTextFunctions extends Function {
 
     private static final int DETERMINISTIC_INNOCUOUS_UTF8 = 0x800 | 0x200000 | 1;
     private static final byte[] NO_BYTES = {};
-
-    /** The character that Java decodes invalid UTF-8 to. */
-    private static final char REPLACED = '\uFFFD';
 
     private interface Body {
         void answer(LongTextFunctions call) throws SQLException;
@@ -62,7 +62,6 @@ public final class LongTextFunctions extends Function {
         define(connection, "charindex", 3, maxBytes, LongTextFunctions::charindex);
         define(connection, "strfilter", 2, maxBytes, LongTextFunctions::strfilter);
         define(connection, "unhex", 2, maxBytes, LongTextFunctions::unhex);
-        define(connection, "json_patch", 2, maxBytes, LongTextFunctions::jsonPatch);
     }
 
     /** Replaces LIKE and GLOB. After that, SQLite no longer uses an index to search for a prefix. */
@@ -94,8 +93,8 @@ public final class LongTextFunctions extends Function {
     /** Returns an argument converted to text as SQLite does it, or null for NULL. */
     private byte @Nullable [] text(int i) throws SQLException {
         return switch (value_type(i)) {
-            case 1, 2 -> value_text(i).getBytes(StandardCharsets.UTF_8);
-            case 3, 4 -> bytes(i);
+            case Codes.SQLITE_INTEGER, Codes.SQLITE_FLOAT -> value_text(i).getBytes(StandardCharsets.UTF_8);
+            case Codes.SQLITE_TEXT, Codes.SQLITE_BLOB -> bytes(i);
             default -> null;
         };
     }
@@ -146,7 +145,7 @@ public final class LongTextFunctions extends Function {
             result();
             return;
         }
-        boolean bytes = value_type(0) == 4 && value_type(1) == 4;
+        boolean bytes = value_type(0) == Codes.SQLITE_BLOB && value_type(1) == Codes.SQLITE_BLOB;
         int found = new TextSearch(needle, false).find(text, 0, text.length);
         int place = found < 0 ? 0 : 1;
         for (int i = 0; i < found; i++) {
@@ -258,50 +257,8 @@ public final class LongTextFunctions extends Function {
         result(blob.toByteArray());
     }
 
-    private void jsonPatch() throws SQLException {
-        boolean texts = value_type(0) == 3 && value_type(1) == 3;
-        String patched = texts ? JsonPatch.apply(string(0), string(1)) : null;
-        if (patched != null && patched.indexOf(REPLACED) >= 0) {
-            // The input may not be valid UTF-8, so patch it byte by byte. JSON's own syntax is all single bytes.
-            patched = JsonPatch.apply(
-                    new String(bytes(0), StandardCharsets.ISO_8859_1),
-                    new String(bytes(1), StandardCharsets.ISO_8859_1));
-            byte[] answer = String.valueOf(patched).getBytes(StandardCharsets.ISO_8859_1);
-            answer(answer, 0, answer.length);
-            return;
-        }
-        if (patched != null) {
-            result(patched);
-            return;
-        }
-        try (BuiltInFunctions builtIn = new BuiltInFunctions()) {
-            Object answer = builtIn.call("json_patch", Arrays.asList(value(0), value(1)));
-            if (answer == null) {
-                result();
-            } else {
-                result(answer.toString());
-            }
-        } catch (SQLException e) {
-            error(SqlErrors.message(e));
-        }
-    }
-
-    private String string(int i) throws SQLException {
-        return new String(bytes(i), StandardCharsets.UTF_8);
-    }
-
     private byte[] bytes(int i) throws SQLException {
         return Objects.requireNonNullElse(value_blob(i), NO_BYTES);
-    }
-
-    private @Nullable Object value(int i) throws SQLException {
-        return switch (value_type(i)) {
-            case 1 -> value_long(i);
-            case 2 -> value_double(i);
-            case 3 -> string(i);
-            case 4 -> bytes(i);
-            default -> null;
-        };
     }
 
     private static byte[] untilNul(byte[] text) {

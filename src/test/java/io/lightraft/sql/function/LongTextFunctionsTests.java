@@ -45,43 +45,6 @@ class LongTextFunctionsTests {
             "trim(CAST(?1 AS TEXT), CAST(?2 AS TEXT))",
             "replace(CAST(?1 AS TEXT), CAST(?2 AS TEXT), CAST(?3 AS TEXT))");
 
-    private static final List<String> LABELS = List.of(
-            "\"a\"",
-            "\"a\"",
-            "\"b\"",
-            "\"\\u0061\"",
-            "\"é\"",
-            "\"\\u00e9\"",
-            "\"c d\"",
-            "\"\"",
-            "\"\\n\"",
-            "\"\\/\"",
-            "\"/\"");
-
-    private static final List<String> SCALARS = List.of(
-            "null",
-            "null",
-            "true",
-            "false",
-            "0",
-            "-1",
-            "1.50",
-            "1E5",
-            "-0.0e-3",
-            "\"\"",
-            "\"x\"",
-            "\"\\\"\\u0041\\/\"",
-            "\"é😀\"",
-            "01",
-            "+1",
-            ".5",
-            "'x'",
-            "x",
-            "",
-            "NaN",
-            "{}",
-            "[]");
-
     private static final List<String> LETTERS = List.of(
             "a", "a", "A", "b", "%", "%", "_", "*", "?", "[", "]", "^", "-", "é", "É", "€", "😀", "z", "@", "`", "{",
             "\0");
@@ -116,44 +79,12 @@ class LongTextFunctionsTests {
         }
     }
 
-    @RepeatedTest(5)
-    void documentsAreMergedAsSqliteDoes(RepetitionInfo info) {
-        Random random = new Random(info.getCurrentRepetition());
-        for (int i = 0; i < 200; i++) {
-            Object[] values = {json(random, 0), json(random, 0), 0, 0};
-            assertThat(answer(other, "json_patch(?1, ?2)", values))
-                    .as("seed %d: %s", info.getCurrentRepetition(), List.of(values))
-                    .isEqualTo(answer(plain, "json_patch(?1, ?2)", values));
-        }
-    }
-
-    /** As old programs have put them into databases. */
+    /** SQLite marks JSON with a subtype, which a function in Java can't set. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "json_patch(CAST(x'7B2261223A22E9227D' AS TEXT), '{\"b\":1}')",
-                "json_patch('{\"b\":{\"c\":2}}', CAST(x'7B2262223A7B2263223A22E92DC3A9227D7D' AS TEXT))",
-                "json_patch('{\"a\":\"\uFFFD\"}', '{\"b\":\"é\"}')",
-                "json_patch(CAST(x'7BE9' AS TEXT), '{}')"
-            })
-    void documentsKeepBytesThatAreNoUtf8(String call) {
-        assertThat(answer(other, call)).isEqualTo(answer(plain, call));
-    }
-
-    private static String json(Random random, int depth) {
-        String space = random.nextInt(8) == 0 ? " " : "";
-        if (depth > 3 || random.nextInt(3) == 0 && depth > 0) {
-            return space + SCALARS.get(random.nextInt(SCALARS.size())) + space;
-        }
-        boolean object = random.nextInt(5) > 0;
-        StringBuilder text = new StringBuilder(object ? "{" : "[");
-        for (int i = random.nextInt(5); i > 0; i--) {
-            String label = LABELS.get(random.nextInt(LABELS.size()));
-            text.append(object ? space + label + space + ":" : "")
-                    .append(json(random, depth + 1))
-                    .append(i > 1 ? "," : "");
-        }
-        return text.append(object ? "}" : "]").toString();
+    @ValueSource(strings = {"json_patch('{}', '{\"a\":1}')", "replace(json('{}'), '', 'x')", "trim(json('{}'), 'x')"})
+    void aResultIsJsonOrTextAsInSqlite(String call) {
+        String nested = "json_array(" + call + ")";
+        assertThat(answer(other, nested)).isEqualTo(answer(plain, nested));
     }
 
     private static Object value(Random random, int longest) {
