@@ -21,6 +21,8 @@ import org.springframework.util.FastByteArrayOutputStream;
 /** Reads the statements of a text of any length, one after the other. */
 final class Script {
 
+    private static final String CREATE_TABLE = "CREATE TABLE ";
+
     private final ScriptInput text;
     private final int longest;
     private final StatementScanner scanner = new StatementScanner();
@@ -60,34 +62,51 @@ final class Script {
     @Nullable
     String next() throws IOException {
         String sql = nextOfAll();
-        while (sql != null && isMadeBySqlite(sql)) {
+        while (sql != null && createsTableOfSqlite(sql)) {
             sql = nextOfAll();
         }
         if (sql == null && isEmpty) {
             throw failure(SqlErrors.ERROR, "there is no statement in the text");
         }
         isEmpty = false;
-        return sql;
+        return sql == null ? null : unlessShadowTable(sql);
     }
 
     /**
-     * Whether a statement creates a table that SQLite creates itself: sqlite_sequence, or a shadow table of a virtual
-     * table. sqlite3's {@code .schema} prints those too; when sqlite3 reads them back, it continues after the error.
+     * Whether a statement creates a table that SQLite creates itself, such as sqlite_sequence. sqlite3's {@code
+     * .schema} prints those too; when sqlite3 reads them back, it continues after the error.
      */
-    private boolean isMadeBySqlite(String sql) {
-        if (!sql.regionMatches(true, 0, "CREATE ", 0, 7)) {
-            return false;
+    private static boolean createsTableOfSqlite(String sql) {
+        return startsWith(sql, CREATE_TABLE) && table(sql).startsWith("sqlite_");
+    }
+
+    /**
+     * Adds IF NOT EXISTS where a virtual table may have created the table already, as {@code .schema} prints shadow
+     * tables too. The name alone doesn't tell: which ones there are depends on the module and its options.
+     */
+    private String unlessShadowTable(String sql) {
+        if (startsWith(sql, "CREATE VIRTUAL ")) {
+            virtualTables.add(table(sql));
         }
-        SqlHead head = SqlHead.of(sql);
-        String table = head.table() == null ? "" : head.table().toLowerCase(Locale.ROOT);
-        if (sql.regionMatches(true, 0, "CREATE VIRTUAL ", 0, 15)) {
-            virtualTables.add(table);
+        if (!startsWith(sql, CREATE_TABLE)) {
+            return sql;
         }
-        int ending = Math.max(0, table.lastIndexOf('_'));
-        return sql.regionMatches(true, 0, "CREATE TABLE ", 0, 13)
-                && (table.startsWith("sqlite_")
-                        || virtualTables.contains(table.substring(0, ending))
-                                && ShadowTables.isSuspect(new SqlHead("", "", table, false)));
+        String table = table(sql);
+        if (!ShadowTables.isSuspect(table) || !virtualTables.contains(table.substring(0, table.lastIndexOf('_')))) {
+            return sql;
+        }
+        String rest = sql.substring(CREATE_TABLE.length());
+        Token first = new SqlLexer(rest).next();
+        return first != null && first.isWord("IF") ? sql : CREATE_TABLE + "IF NOT EXISTS " + rest;
+    }
+
+    private static boolean startsWith(String sql, String words) {
+        return sql.regionMatches(true, 0, words, 0, words.length());
+    }
+
+    private static String table(String sql) {
+        String table = SqlHead.of(sql).table();
+        return table == null ? "" : table.toLowerCase(Locale.ROOT);
     }
 
     private @Nullable String nextOfAll() throws IOException {

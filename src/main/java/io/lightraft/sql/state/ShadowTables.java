@@ -35,7 +35,8 @@ public final class ShadowTables {
         return table != null && (head.verb().equals("CREATE") || isSuspect(table));
     }
 
-    private static boolean isSuspect(String table) {
+    /** Whether a name ends like that of a shadow table of some module. */
+    public static boolean isSuspect(String table) {
         int ending = table.lastIndexOf('_');
         return ending >= 0 && SUSPECT.contains(table.substring(ending + 1).toLowerCase(Locale.ROOT));
     }

@@ -133,6 +133,21 @@ class ScriptsTests {
     }
 
     @Test
+    void aTableThatIsOnlyNamedLikeAShadowTableIsCreated() throws Exception {
+        assertLoads("""
+                CREATE VIRTUAL TABLE docs USING fts5(a, content=docs_content);
+                CREATE TABLE docs_stat(a);
+                CREATE TABLE docs_content(a);
+                CREATE VIRTUAL TABLE r USING rtree(id, low, high);
+                CREATE TABLE r_data(a);
+                CREATE TABLE "r_node"(nodeno INTEGER PRIMARY KEY, data);
+                DROP TABLE r;
+                CREATE TABLE r_parent(a);
+                CREATE TABLE t AS SELECT count(*) AS a FROM docs_stat, docs_content, r_data, r_parent;
+                """.getBytes(UTF_8), 0L);
+    }
+
+    @Test
     void aTextThatIsNoUtf8KeepsItsBytes() throws Exception {
         String script = """
                 -- M\u00fcller
