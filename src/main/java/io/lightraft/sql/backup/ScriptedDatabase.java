@@ -20,6 +20,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
@@ -45,6 +46,11 @@ final class ScriptedDatabase {
 
     private final List<Integer> lines = new ArrayList<>();
     private int characters;
+    /**
+     * Whether a definition may make an INSERT roll back the whole transaction. INSERTs then run one by one, since they
+     * could not be repeated to find the one that failed.
+     */
+    private boolean mayRollBack;
 
     private ScriptedDatabase(SQLiteConnection connection) {
         this.connection = connection;
@@ -85,13 +91,15 @@ final class ScriptedDatabase {
     private StatementResult.Changed run(Script script) throws IOException, SQLException {
         for (String sql = script.next(); sql != null; sql = script.next()) {
             if (onlyInserts(sql)) {
-                insertLater(sql, script.line());
+                insert(sql, script.line());
                 continue;
             }
             flushInserts();
             SqlText text = script.parse(sql);
             if (text.kind() != Kind.NOTHING) {
                 checkSize(text, script.line());
+                mayRollBack |= text.head().changesSchema()
+                        && sql.toLowerCase(Locale.ROOT).contains("rollback");
                 runUnlessOfNoSequence(text, script.line());
                 if (text.kind() == Kind.WRITE && text.head().isSchemaTable()) {
                     SqliteConnections.execute(
@@ -169,7 +177,11 @@ final class ScriptedDatabase {
         return false;
     }
 
-    private void insertLater(String sql, int line) throws SQLException {
+    private void insert(String sql, int line) throws SQLException {
+        if (mayRollBack) {
+            run(sql, line);
+            return;
+        }
         inserts.add(sql);
         lines.add(line);
         characters += sql.length();
@@ -184,7 +196,7 @@ final class ScriptedDatabase {
         try {
             connection.getDatabase()._exec(String.join(";", inserts));
         } catch (SQLException e) {
-            if (SqlErrors.isDiskFull(e)) { // SQLite has rolled back by itself
+            if (!SqlErrors.isDeterministic(e)) { // cancelled, or a full disk: SQLite may have rolled back by itself
                 throw e;
             }
             done = false;

@@ -147,6 +147,22 @@ class ScriptsTests {
                 """.getBytes(UTF_8), 0L);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CREATE TABLE t(a UNIQUE on conflict rollback);",
+                "CREATE TABLE t(a); CREATE TRIGGER r BEFORE INSERT ON t WHEN new.a IN t"
+                        + " BEGIN SELECT RAISE(ROLLBACK, 'UNIQUE constraint failed'); END;"
+            })
+    void anInsertThatRollsBackIsNamedWithItsLine(String schema) {
+        String script = "BEGIN;" + schema + "\nINSERT INTO t VALUES(1);\nINSERT INTO t VALUES(1);\n"
+                + "INSERT INTO t VALUES(2);\nCOMMIT;";
+        assertThatThrownBy(() -> load(script.getBytes(UTF_8)))
+                .isInstanceOf(SqlFailure.class)
+                .hasMessageStartingWith("UNIQUE constraint failed")
+                .hasMessageEndingWith("(line 3). Nothing was changed.");
+    }
+
     @Test
     void aTextThatIsNoUtf8KeepsItsBytes() throws Exception {
         String script = """
