@@ -3,6 +3,7 @@ package io.lightraft.sql.backup;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.file.NodeFault;
 import io.lightraft.sql.file.SqliteConnections;
+import io.lightraft.sql.state.Rowids;
 import io.lightraft.sql.state.ShadowTables;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
@@ -13,7 +14,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -191,10 +191,7 @@ final class SchemaRepair {
 
     private void checkLargestRowid(String table, String sql) throws SQLException {
         List<Map<String, Object>> columns = jdbc.queryForList("SELECT name, type, pk FROM pragma_table_info(?)", table);
-        String rowid = Stream.of("_rowid_", "rowid", "oid")
-                .filter(name -> columns.stream().noneMatch(column -> name.equalsIgnoreCase(text(column, "name"))))
-                .findFirst()
-                .orElse(null);
+        String rowid = Rowids.name(connection, "main", table);
         if (rowid == null || sql.toUpperCase(Locale.ROOT).contains("AUTOINCREMENT") || !has(table, rowid)) {
             return;
         }

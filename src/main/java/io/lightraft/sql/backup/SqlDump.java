@@ -7,6 +7,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.file.SqliteConnections;
 import io.lightraft.sql.file.ViewColumns;
+import io.lightraft.sql.state.Rowids;
 import io.lightraft.sql.text.StatementScanner;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Writes a database as SQL that nc and any sqlite3 can load. It says sqlite_master, the only name that old versions
@@ -143,14 +143,12 @@ final class SqlDump {
         List<String> all = column("SELECT name FROM pragma_table_xinfo(?)", table);
         List<String> columns = column("SELECT name FROM pragma_table_xinfo(?) WHERE hidden = 0", table);
         boolean named = columns.size() < all.size(); // the other columns are generated
-        if (wouldRenumber(table)) {
+        List<String> names = columns.stream().map(Token::quoted).collect(Collectors.toCollection(ArrayList::new));
+        String rowid = Rowids.name(connection, "main", table);
+        if (rowid != null && wouldRenumber(table, rowid)) {
             named = true;
-            Stream.of("rowid", "_rowid_", "oid")
-                    .filter(name -> all.stream().noneMatch(name::equalsIgnoreCase))
-                    .findFirst()
-                    .ifPresent(name -> columns.add(0, name));
+            names.add(0, Token.quoted(rowid));
         }
-        List<String> names = columns.stream().map(Token::quoted).toList();
         byte[] insert = ("INSERT INTO " + Token.quoted(table) + (named ? "(" + String.join(",", names) + ")" : "")
                         + " VALUES(")
                 .getBytes(UTF_8);
@@ -170,13 +168,13 @@ final class SqlDump {
     }
 
     /** Whether inserting the table's rows in order would give them different rowids. */
-    private boolean wouldRenumber(String table) throws SQLException {
+    private boolean wouldRenumber(String table, String rowid) throws SQLException {
         boolean hasHiddenRowid = !column("""
                 SELECT 1 FROM pragma_table_list WHERE schema = 'main' AND name = ?1 AND NOT wr AND name NOT LIKE 'sqlite%'
                 AND (SELECT group_concat(upper(type)) FROM pragma_table_info(?1) WHERE pk) IS NOT 'INTEGER'""", table).isEmpty();
         return hasHiddenRowid
-                && !column("SELECT 1 FROM (SELECT count(*) AS n, min(rowid) AS low, max(rowid) AS high FROM "
-                                + Token.quoted(table) + ") WHERE low < 1 OR high > n")
+                && !column("SELECT 1 FROM (SELECT count(*) AS n, min(" + rowid + ") AS low, max(" + rowid
+                                + ") AS high FROM " + Token.quoted(table) + ") WHERE low < 1 OR high > n")
                         .isEmpty();
     }
 

@@ -139,6 +139,13 @@ class BackupsTests {
                 """);
     }
 
+    @Test
+    void theTextKeepsRowidsWhateverAColumnCalledRowidHolds() throws Exception {
+        sql.run("CREATE TABLE own(rowid)");
+        sql.run("INSERT INTO own(oid, rowid) VALUES(7, 1)");
+        assertThat(dump(List.of("own"))).contains("INSERT INTO \"own\"(\"_rowid_\",\"rowid\") VALUES(7,1);");
+    }
+
     private String dump(List<String> tables) throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try (Backup backup = backups.take(ReadOptions.DEFAULT, false)) {
