@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.sqlite.Collation;
 import org.sqlite.Function;
 import org.sqlite.SQLiteConnection;
@@ -25,8 +26,10 @@ import org.sqlite.SQLiteConnection;
  */
 final class IntegrityCheck {
 
-    private static final Pattern OF_INDEX = Pattern.compile("(a row|rowid|non-unique|wrong) .* index (?<name>.*)");
+    private static final Pattern OF_INDEX = Pattern.compile("(a row|rowid|non-unique|wrong|unchecked) .* index (?<name>.*)");
     private static final String REPEATS = "non-unique";
+    /** Begins a message of our own, about an index that SQLite's check did not get through. */
+    private static final String UNCHECKED = "unchecked entries in index ";
 
     /** Matches messages about rows that violate their table's definition, because it was changed later. */
     private static final Pattern OF_VALUES = Pattern.compile("(NULL|\\S+) value in .*|CHECK constraint failed in .*");
@@ -34,6 +37,10 @@ final class IntegrityCheck {
     private static final Pattern UNKNOWN =
             Pattern.compile("(?:unknown|no such) (?<what>function|collation sequence): (?<name>.*?)(\\(\\))?");
     private static final int USUAL_LIMIT = 100;
+
+    private static final String TABLES = "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0";
+    private static final String INDEXES =
+            "SELECT name FROM sqlite_schema WHERE type = 'index' AND tbl_name = ? COLLATE NOCASE";
 
     /** Opens a new connection to the database, set up like a node's, for a single use. */
     interface Connections {
@@ -91,7 +98,7 @@ final class IntegrityCheck {
             boolean oneByOne = false;
             while (true) {
                 try {
-                    return oneByOne ? ofOrdinaryTables(connection) : complaints(connection, "");
+                    return oneByOne ? ofOrdinaryTables(connection) : ofWholeFile(connection);
                 } catch (SQLException e) {
                     Matcher unknown = UNKNOWN.matcher(SqlErrors.message(e));
                     if (unknown.matches() && defined.add(unknown.group())) {
@@ -106,28 +113,25 @@ final class IntegrityCheck {
         }
     }
 
+    /** Checks each table alone. SQLite then always stops at the usual limit, so indexes may remain unchecked. */
     private static Set<String> ofOrdinaryTables(SQLiteConnection connection) throws SQLException {
-        Set<String> all = new LinkedHashSet<>();
-        List<String> tables = SqliteConnections.jdbc(connection)
-                .queryForList("SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0", String.class);
-        for (String table : tables) {
-            all.addAll(complaints(connection, table));
+        Set<String> kinds = new LinkedHashSet<>();
+        JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
+        for (String table : jdbc.queryForList(TABLES, String.class)) {
+            if (ask(connection, "'" + table.replace("'", "''") + "'", kinds) >= USUAL_LIMIT) {
+                jdbc.queryForList(INDEXES, String.class, table).forEach(index -> kinds.add(UNCHECKED + index));
+            }
         }
-        return all;
+        return kinds;
     }
 
-    /**
-     * Runs the integrity check and returns its distinct messages.
-     *
-     * @param table the table to check; empty for the whole file
-     */
-    private static Set<String> complaints(SQLiteConnection connection, String table) throws SQLException {
+    private static Set<String> ofWholeFile(SQLiteConnection connection) throws SQLException {
         Set<String> kinds = new LinkedHashSet<>();
         // Try with a limit first: a damaged b-tree may produce more messages than fit in memory.
-        if (ask(connection, table, USUAL_LIMIT, kinds) && kinds.stream().allMatch(IntegrityCheck::isOfRows)) {
-            ask(connection, table, Integer.MAX_VALUE, kinds);
+        if (ask(connection, "" + USUAL_LIMIT, kinds) >= USUAL_LIMIT
+                && kinds.stream().allMatch(IntegrityCheck::isOfRows)) {
+            ask(connection, "" + Integer.MAX_VALUE, kinds);
         }
-        kinds.remove("ok");
         return kinds;
     }
 
@@ -136,10 +140,12 @@ final class IntegrityCheck {
                 || OF_VALUES.matcher(complaint).matches();
     }
 
-    /** Adds the messages of one integrity check to {@code kinds}. Returns whether there may be more than the limit. */
-    private static boolean ask(SQLiteConnection connection, String table, int limit, Set<String> kinds)
-            throws SQLException {
-        String what = table.isEmpty() ? "" + limit : "'" + table.replace("'", "''") + "'";
+    /**
+     * Adds the messages of one integrity check to {@code kinds}, and returns how many there were.
+     *
+     * @param what a limit for the whole file, or a table's name as a literal; SQLite can't take both
+     */
+    private static int ask(SQLiteConnection connection, String what, Set<String> kinds) throws SQLException {
         int count = 0;
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("PRAGMA integrity_check(" + what + ")")) {
@@ -148,7 +154,8 @@ final class IntegrityCheck {
                 count++;
             }
         }
-        return count >= limit;
+        kinds.remove("ok");
+        return count;
     }
 
     /** Defines a stub for an application's function or collation, so that everything else can be checked. */
@@ -179,9 +186,10 @@ final class IntegrityCheck {
         try (SQLiteConnection connection = connections.open()) {
             for (Map.Entry<String, String> index : indexes.entrySet()) {
                 String name = Token.quoted(index.getKey());
+                String reason = index.getValue().startsWith(UNCHECKED) ? "couldn't be checked" : "didn't fit its table";
                 try {
                     SqliteConnections.execute(connection, "REINDEX " + name);
-                    notes.add("the index " + name + " didn't fit its table, and was made anew");
+                    notes.add("the index " + name + " " + reason + ", and was made anew");
                 } catch (SQLException e) {
                     String why = SqlErrors.message(e);
                     boolean repeats = SqlErrors.isPrimary(e, SqlErrors.CONSTRAINT);

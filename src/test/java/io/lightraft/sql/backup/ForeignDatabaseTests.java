@@ -259,6 +259,27 @@ class ForeignDatabaseTests {
         assertThat(sql.rows("SELECT count(*) FROM c")).containsExactly(List.of(500L));
     }
 
+    /** With a virtual table that can't be opened, each table is checked alone, and SQLite stops at 100 messages. */
+    @Test
+    void manySuchRowsHideNoBrokenIndex() throws Exception {
+        Path file = file(
+                "PRAGMA ignore_check_constraints = ON",
+                "CREATE TABLE c(a CHECK(a > 0))",
+                "WITH RECURSIVE n(i) AS (VALUES(1) UNION ALL SELECT i + 1 FROM n LIMIT 150)"
+                        + " INSERT INTO c SELECT -i FROM n",
+                "CREATE TABLE u AS SELECT * FROM c",
+                "UPDATE u SET a = 5 WHERE a = -150",
+                "CREATE INDEX i ON c(a)",
+                "CREATE INDEX j ON u(a)",
+                "CREATE VIRTUAL TABLE f USING fts4(x)",
+                "PRAGMA writable_schema = ON",
+                "UPDATE sqlite_schema SET sql = 'CREATE VIRTUAL TABLE f USING fts4(x, tokenize=icu)' WHERE name = 'f'");
+        exchangeIndexes(file);
+
+        assertThat(load(file)).anyMatch(note -> note.startsWith("the index \"i\"") && note.endsWith("made anew"));
+        assertThat(sql.rows("SELECT a FROM c INDEXED BY i WHERE a = -150")).hasSize(1);
+    }
+
     @Test
     void whatReachesIntoClosedTablesIsLeftOut() throws Exception {
         assertCanBeUsed(
