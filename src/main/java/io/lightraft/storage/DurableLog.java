@@ -138,10 +138,26 @@ public final class DurableLog implements LogStorage, AutoCloseable {
     public void append(HardState hardStateOrEmpty, List<Entry> entries) {
         requireAlive();
         memory.requireFits(entries);
-        if (!hardStateOrEmpty.isEmpty()) {
-            hardState = hardStateOrEmpty;
-            batch.hardState(hardState);
+        if (hardStateOrEmpty.isEmpty()) {
+            appendEntries(entries);
+        } else if (batch.frameBytesWith(entries) <= options.batchBytes()) {
+            setHardState(hardStateOrEmpty);
+            appendEntries(entries);
+        } else {
+            // A crash may come between the parts. Term and vote must be on disk no later than the entries, and the
+            // commit index no earlier: it would point past the log, or at entries that were about to be replaced.
+            setHardState(new HardState(hardStateOrEmpty.term(), hardStateOrEmpty.vote(), hardState.commit()));
+            appendEntries(entries);
+            setHardState(hardStateOrEmpty);
         }
+    }
+
+    private void setHardState(HardState state) {
+        hardState = state;
+        batch.hardState(state);
+    }
+
+    private void appendEntries(List<Entry> entries) {
         for (Entry entry : entries) {
             if (!batch.isEmpty() && batch.frameBytes() + (long) entry.data().length > options.batchBytes()) {
                 flush();
@@ -216,8 +232,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
         requireAlive();
         if (hardState.term() < metadata.term()) {
             // Otherwise a crash right after this would leave a node whose term is lower than that of its own log.
-            hardState = new HardState(metadata.term(), 0, hardState.commit());
-            batch.hardState(hardState);
+            setHardState(new HardState(metadata.term(), 0, hardState.commit()));
         }
         LogPoint point = new LogPoint(metadata.index(), metadata.term());
         batch.restart(point);

@@ -152,6 +152,36 @@ class DurableLogCrashTests {
     }
 
     @Test
+    void aBatchInPartsHasItsTermFirstAndItsCommitIndexLast() {
+        HardState before = new HardState(1, 1, 1);
+        HardState after = new HardState(2, 3, 9);
+        List<Entry> entries = LogFixture.entries(2, 2, 9, 200);
+        boolean done = false;
+        for (int steps = 0; !done; steps++) {
+            SimulatedFiles files = new SimulatedFiles();
+            DurableLog log = LogFixture.open(files, new DurableLogOptions(8192, 4000, 1000, 500));
+            log.append(before, LogFixture.entries(1, 1, 9));
+            log.sync();
+            files.failAfter(steps, "the power is gone");
+            try {
+                log.append(after, entries);
+                log.sync();
+                done = true;
+            } catch (StorageException.Failed e) {
+                assertThat(e).hasMessageContaining("the power is gone");
+            }
+            files.crash(new Random(steps));
+            Content found = LogFixture.contentOf(LogFixture.open(files));
+            if (done || found.hardState().equals(after)) {
+                assertThat(found.hardState()).isEqualTo(after);
+                assertThat(found.entries()).endsWith(entries.toArray(Entry[]::new));
+            } else if (found.entries().contains(entries.get(0))) {
+                assertThat(found.hardState()).isEqualTo(new HardState(2, 3, 1));
+            }
+        }
+    }
+
+    @Test
     void aFailedFsyncIsNeverRetriedAndTheLogIsDead() {
         SimulatedFiles files = new SimulatedFiles();
         DurableLog log = LogFixture.open(files);

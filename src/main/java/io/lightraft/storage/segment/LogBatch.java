@@ -3,6 +3,7 @@ package io.lightraft.storage.segment;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.HardState;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** A batch for the log that is being filled; it becomes one frame on disk. Storage thread only. */
 public final class LogBatch {
@@ -20,6 +21,15 @@ public final class LogBatch {
 
     public int frameBytes() {
         return frame.position();
+    }
+
+    /** Returns the size that the frame would have after adding a hard state and these entries. */
+    public long frameBytesWith(List<Entry> entries) {
+        long bytes = (long) frameBytes() + FrameItems.HARD_STATE_BYTES;
+        for (Entry entry : entries) {
+            bytes += (long) FrameItems.ENTRY_HEAD_BYTES + entry.data().length;
+        }
+        return bytes;
     }
 
     /**
