@@ -211,9 +211,14 @@ final class LikePattern {
             int wanted = letter.character();
             int lower = wanted | 0x20;
             return wanted == character || ignoresCase && (wanted ^ character) == 0x20 && lower >= 'a' && lower <= 'z';
+        } else if (item instanceof Item.Range range) {
+            return isInRange(character, range.pattern(), range.start());
+        } else if (item instanceof Item.Any) {
+            return true;
+        } else if (item instanceof Item.Never) {
+            return false;
         }
-        return item instanceof Item.Any
-                || item instanceof Item.Range range && isInRange(character, range.pattern(), range.start());
+        throw new IllegalStateException("nothing matches " + item.getClass());
     }
 
     /**

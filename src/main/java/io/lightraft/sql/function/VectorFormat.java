@@ -56,10 +56,12 @@ enum VectorFormat {
             return FLOAT32;
         }
         int last = blob[blob.length - 1];
-        if (last < 1 || last > values().length) {
-            throw new IllegalArgumentException("vector: unexpected binary type: " + (last & 0xFF));
+        for (VectorFormat format : values()) {
+            if (format.number == last) {
+                return format;
+            }
         }
-        return values()[last - 1];
+        throw new IllegalArgumentException("vector: unexpected binary type: " + (last & 0xFF));
     }
 
     byte[] write(double[] vector) {

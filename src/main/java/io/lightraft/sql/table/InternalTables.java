@@ -141,9 +141,16 @@ public final class InternalTables {
      */
     public static void downgradeForNewCluster(WriteConnection writer, int version) throws SQLException {
         if (version == PREVIOUS && version(writer.jdbc()) > PREVIOUS) {
-            IdempotencyStore.dropShortLived(writer);
+            dropNewIn(writer, Rules.NEWEST.version());
             writer.execute("UPDATE _lightraft_state SET format_version = ?", PREVIOUS);
         }
+    }
+
+    private static void dropNewIn(WriteConnection writer, int version) throws SQLException {
+        if (version != 4) {
+            throw new IllegalStateException("nothing drops the tables that are new in version " + version);
+        }
+        IdempotencyStore.dropShortLived(writer);
     }
 
     private static void createNewIn2(WriteConnection writer) throws SQLException {
