@@ -3,6 +3,7 @@ package io.lightraft.sql.backup;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.file.NativeLibrary;
 import io.lightraft.sql.file.SqliteConnections;
+import io.lightraft.sql.state.DatabaseCopies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.UUID;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
@@ -96,9 +96,7 @@ public final class BackupFile {
         try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
-        for (String suffix : List.of("-journal", "-wal", "-shm")) {
-            Files.deleteIfExists(Path.of(file + suffix)); // SQLite would apply them to the new file
-        }
+        DatabaseCopies.deleteJournals(file); // SQLite would apply them to the new file
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -3,6 +3,7 @@ package io.lightraft.sql.backup;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.file.NativeLibrary;
 import io.lightraft.sql.file.SqliteConnections;
+import io.lightraft.sql.state.DatabaseCopies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,9 +42,8 @@ public final class DatabaseSnapshot implements AutoCloseable {
         this.directory = directory;
         copy = directory.resolve("copy.db");
         directory.toFile().deleteOnExit(); // in case the process is interrupted
-        for (String suffix : List.of("", "-journal", "-wal", "-shm")) {
-            Path.of(copy + suffix).toFile().deleteOnExit();
-        }
+        copy.toFile().deleteOnExit();
+        DatabaseCopies.journals(copy).forEach(journal -> journal.toFile().deleteOnExit());
     }
 
     /** Whether the path is a regular file (not a pipe) that starts with SQLite's header. */
@@ -182,9 +182,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (String suffix : List.of("", "-journal", "-wal", "-shm")) {
-            Files.deleteIfExists(Path.of(copy + suffix));
-        }
+        DatabaseCopies.delete(copy);
         Files.deleteIfExists(directory);
     }
 }

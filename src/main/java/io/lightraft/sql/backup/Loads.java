@@ -9,12 +9,12 @@ import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.state.DatabaseCopies;
+import io.lightraft.sql.state.LoadedDatabase;
 import io.lightraft.sql.state.SqliteStateMachine;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +35,6 @@ public final class Loads {
     private static final String HAS_TABLES =
             "SELECT 1 FROM sqlite_schema WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\' LIMIT 1";
 
-    private static final byte[] FIRST_OF_SQLITE = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] FIRST_OF_GZIP = {0x1f, (byte) 0x8b};
 
     private final Database database;
@@ -116,10 +115,9 @@ public final class Loads {
                         "there is nothing to load. Is the file there? Nothing was changed.");
             }
             boolean adds = !replace && hasTables(options);
-            if (isDatabase()) {
+            if (DatabaseSnapshot.isDatabase(file)) {
                 if (adds) {
-                    throw new ReplicaException.Rejected("the database has tables. Nothing was changed; load it with"
-                            + " ?replace (or --replace) to give them up.");
+                    throw new ReplicaException.Rejected(LoadedDatabase.NOT_EMPTY);
                 }
                 prepare(file, session, false);
                 replicate(file, session, replace, options.timeout());
@@ -132,12 +130,6 @@ public final class Loads {
                 replicate(builtDatabase, session, replace, options.timeout());
             }
             return last;
-        }
-
-        private boolean isDatabase() throws IOException {
-            try (InputStream content = new BufferedInputStream(Files.newInputStream(file))) {
-                return beginsWith(content, FIRST_OF_SQLITE);
-            }
         }
 
         /** Runs the SQL text in the existing database if {@code adds} is set, or else builds a new database from it. */

@@ -203,9 +203,20 @@ public final class DatabaseCopies {
 
     /** Deletes a copy, and any journal files that SQLite left next to it. */
     public static void delete(Path copy) throws IOException {
-        for (String suffix : List.of("", "-journal", "-wal", "-shm")) {
-            Files.deleteIfExists(Path.of(copy + suffix));
+        Files.deleteIfExists(copy);
+        deleteJournals(copy);
+    }
+
+    /** Deletes the files that SQLite keeps next to a database. */
+    public static void deleteJournals(Path file) throws IOException {
+        for (Path journal : journals(file)) {
+            Files.deleteIfExists(journal);
         }
+    }
+
+    /** Returns the files that SQLite may keep next to a database, whether they exist or not. */
+    public static List<Path> journals(Path file) {
+        return List.of(Path.of(file + "-journal"), Path.of(file + "-wal"), Path.of(file + "-shm"));
     }
 
     /** Syncs a finished file, and durably renames it to its final name. */

@@ -34,7 +34,11 @@ import org.sqlite.SQLiteLimits;
  * the content of Lightraft's own tables, and with the load's entry already marked as applied. So a crash leaves either
  * the old file, to which the entry is applied again, or the new one. Confined to the apply worker.
  */
-final class LoadedDatabase {
+public final class LoadedDatabase {
+
+    /** The answer to a load that would replace tables without having been told to. */
+    public static final String NOT_EMPTY =
+            "the database has tables. Nothing was changed; load it with ?replace (or --replace) to give them up.";
 
     private static final Logger log = LoggerFactory.getLogger(LoadedDatabase.class);
 
@@ -42,9 +46,7 @@ final class LoadedDatabase {
     private static final String HAS_TABLES = "SELECT EXISTS(SELECT 1 FROM sqlite_schema"
             + " WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND name NOT LIKE '\\_lightraft\\_%' ESCAPE '\\')";
 
-    private static final StatementResult.Failed REFUSED = new StatementResult.Failed(
-            SqlErrors.REFUSED,
-            "the database has tables. Nothing was changed; load it with ?replace (or --replace) to give them up.");
+    private static final StatementResult.Failed REFUSED = new StatementResult.Failed(SqlErrors.REFUSED, NOT_EMPTY);
     private static final StatementResult.Failed DAMAGED = new StatementResult.Failed(
             SqlErrors.NOT_DONE, "the file was damaged on its way. Nothing was changed; load it again.");
 
