@@ -112,7 +112,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
     boolean fitsEntry() {
         return switch (kind()) {
             case WRITE, TEMPORARY, READ, NOTHING -> true;
-            default -> false;
+            case LOCAL_READ, SETTING, CONTROL, REFUSED -> false;
         };
     }
 
@@ -120,12 +120,12 @@ public record ParsedStatement(Statement statement, SqlText text) {
     public boolean onlyReads() {
         return switch (kind()) {
             case READ, LOCAL_READ, NOTHING -> true;
-            default -> false;
+            case WRITE, TEMPORARY, SETTING, CONTROL, REFUSED -> false;
         };
     }
 
     /** Whether the statement is allowed in a query: it writes nothing, but may change a session setting. */
-    public boolean fitsQuery() {
+    boolean fitsQuery() {
         return onlyReads() || kind() == Kind.SETTING;
     }
 

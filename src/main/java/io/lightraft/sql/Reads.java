@@ -16,12 +16,10 @@ import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.state.ShadowTables;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +34,6 @@ final class Reads {
     private final ReaderPool readers;
     private final ClusterCommands commands;
     private final Duration work;
-    private final SchemaChecks limit;
 
     /**
      * @param work how long a statement may run if its client sets no limit
@@ -45,9 +42,7 @@ final class Reads {
             Replicator<List<StatementResult>> replicator,
             ReaderPool readers,
             ClusterCommands commands,
-            Duration work,
-            SchemaChecks limit) {
-        this.limit = limit;
+            Duration work) {
         this.replicator = replicator;
         this.readers = readers;
         this.commands = commands;
@@ -96,7 +91,7 @@ final class Reads {
             case NOTHING -> sink.nothing();
             case SETTING -> reader.use(settings(session), sink);
             case READ, LOCAL_READ -> reader.read(statement.forSqlite(settings(session)), sink);
-            default -> sink.failed(SqlErrors.READONLY, ReadConnection.WRITE_REFUSED);
+            case WRITE, TEMPORARY, CONTROL -> sink.failed(SqlErrors.READONLY, ReadConnection.WRITE_REFUSED);
         }
     }
 
@@ -120,22 +115,6 @@ final class Reads {
             await(replicator.readIndex(call.deadline().remaining()), call.deadline());
             return readers.read(call, describe);
         }
-    }
-
-    /** Checks a statement against this node's schema. Returns it unchanged, or a refused copy with the reason. */
-    ParsedStatement checked(RequestContext call, ParsedStatement statement) throws IOException {
-        String complaint = limit.complaint(call.session(), statement);
-        // Within a transaction, the leader checks for writes to shadow tables.
-        if (complaint == null
-                && !call.session().isInTransaction()
-                && ShadowTables.isSuspect(statement.text().head())) {
-            complaint = readers.read(
-                            call,
-                            reader -> Optional.ofNullable(ShadowTables.complaint(
-                                    reader.connection, statement.statement().sql())))
-                    .orElse(null);
-        }
-        return complaint == null ? statement : statement.refused(complaint);
     }
 
     private void await(ReadOptions options, Deadline deadline) {

@@ -1,6 +1,7 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.state.ShadowTables;
 import io.lightraft.sql.text.QuerySize;
 import io.lightraft.sql.text.QuerySize.Relation;
 import io.lightraft.sql.text.RelationSizes;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks a statement against the current schema before it goes to the log. SQLite needs gigabytes to prepare some
  * statements and can't be interrupted meanwhile, and every node would have to do it. Also, a write must not read a view
- * whose rows differ from node to node. Thread-safe.
+ * whose rows differ from node to node, nor change a virtual table's shadow tables. Thread-safe.
  */
 final class SchemaChecks {
 
@@ -57,12 +59,27 @@ final class SchemaChecks {
         this.readers = readers;
     }
 
+    /** Checks a statement against this node's schema. Returns it unchanged, or a refused copy with the reason. */
+    ParsedStatement checked(RequestContext call, ParsedStatement statement) throws IOException {
+        String complaint = complaint(call.session(), statement);
+        // Within a transaction, the leader checks for writes to shadow tables.
+        if (complaint == null
+                && !call.session().isInTransaction()
+                && ShadowTables.isSuspect(statement.text().head())) {
+            complaint = readers.read(
+                            call,
+                            reader -> Optional.ofNullable(ShadowTables.complaint(
+                                    reader.connection, statement.statement().sql())))
+                    .orElse(null);
+        }
+        return complaint == null ? statement : statement.refused(complaint);
+    }
+
     /**
      * Returns why a statement can't be run, or null if it can. The session remembers the views and tables that the
      * statement creates, for later statements of its transaction.
      */
-    @Nullable
-    String complaint(Session session, ParsedStatement statement) throws IOException {
+    private @Nullable String complaint(Session session, ParsedStatement statement) throws IOException {
         return size(session, statement) < QuerySize.MAX_SIZE ? refusalOfView(statement) : QuerySize.TOO_LARGE;
     }
 
@@ -114,7 +131,7 @@ final class SchemaChecks {
         if (made.equals("VIEW") || made.equals("TRIGGER")) {
             return 0; // SQLite only parses the definition
         }
-        boolean small = sizes.largest() < QuerySize.MAX_SMALL_SIZE && QuerySize.atMost(sql) < MIN_HEAVY_SIZE;
+        boolean small = sizes.largest() < QuerySize.MAX_SMALL_SIZE && statement.text().sizeBound() < MIN_HEAVY_SIZE;
         double triggers = table == null || known.triggers.isEmpty()
                 ? 0
                 : known.triggers.getOrDefault(table.toLowerCase(Locale.ROOT), 0.0);

@@ -84,7 +84,7 @@ final class SessionTransactions {
                 }
             }
             case ROLLBACK -> answers.failed(SqlErrors.ERROR, "cannot rollback - no transaction is active");
-            default -> answers.failed(SqlErrors.ERROR, "no such savepoint: " + control.text());
+            case RELEASE, ROLLBACK_TO, NONE -> answers.failed(SqlErrors.ERROR, "no such savepoint: " + control.text());
         }
     }
 
@@ -187,7 +187,7 @@ final class SessionTransactions {
             case UNKNOWN ->
                 throw new ReplicaException.OutcomeUnknown("outcome unknown: " + reply.message() + " while the"
                         + " transaction was being committed. Look whether it took effect before you repeat it.");
-            default -> new Failed(SqlErrors.NOT_DONE, ROLLED_BACK + reply.message() + AGAIN);
+            case OPEN, GONE, NOT_DONE, NOT_LEADER, NOT_KNOWN -> new Failed(SqlErrors.NOT_DONE, ROLLED_BACK + reply.message() + AGAIN);
         };
     }
 

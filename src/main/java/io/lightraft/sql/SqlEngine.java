@@ -40,7 +40,7 @@ public interface SqlEngine {
      *
      * @throws io.lightraft.sql.api.SqlFailure if the statement can't be run
      */
-    Description describe(Session session, Statement statement, ReadOptions options) throws IOException;
+    Description describe(Session session, ParsedStatement statement, ReadOptions options) throws IOException;
 
     /** Rolls back the session's open transaction, if any. Must also be called when a session is no longer used. */
     default void close(Session session) {}
@@ -52,8 +52,18 @@ public interface SqlEngine {
      *
      * @throws KeyReusedException if the idempotency key was used before with other statements; nothing was done
      */
-    void execute(Session session, List<Statement> statements, WriteOptions options, ResultSink sink) throws IOException;
+    void execute(Session session, ParsedRequest request, WriteOptions options, ResultSink sink) throws IOException;
+
+    default void execute(Session session, List<Statement> strings, WriteOptions options, ResultSink sink)
+            throws IOException {
+        execute(session, new ParsedRequest(strings), options, sink);
+    }
 
     /** Runs read-only statements, all in one snapshot. A statement that would write fails. */
-    void query(Session session, List<Statement> statements, ReadOptions options, ResultSink sink) throws IOException;
+    void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink) throws IOException;
+
+    default void query(Session session, List<Statement> strings, ReadOptions options, ResultSink sink)
+            throws IOException {
+        query(session, new ParsedRequest(strings), options, sink);
+    }
 }

@@ -28,7 +28,7 @@ final class Writes {
     private final ReaderPool readers;
     private final SessionTransactions transactions;
     private final TableDrops drops;
-    private final SchemaChecks limit;
+    private final SchemaChecks checks;
 
     Writes(
             ClusterCommands commands,
@@ -36,13 +36,13 @@ final class Writes {
             ReaderPool readers,
             SessionTransactions transactions,
             TableDrops drops,
-            SchemaChecks limit) {
+            SchemaChecks checks) {
         this.commands = commands;
         this.replicator = replicator;
         this.readers = readers;
         this.transactions = transactions;
         this.drops = drops;
-        this.limit = limit;
+        this.checks = checks;
     }
 
     /**
@@ -88,7 +88,7 @@ final class Writes {
         boolean heavy = false;
         for (ParsedStatement statement : step.statements()) {
             fits &= statement.fitsEntry() || statement.kind() == Kind.SETTING;
-            heavy |= step.key() == null && limit.isHeavy(call.session(), statement);
+            heavy |= step.key() == null && checks.isHeavy(call.session(), statement);
         }
         if (!fits || heavy) {
             return transaction(call, step);

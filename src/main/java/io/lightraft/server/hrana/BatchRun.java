@@ -3,6 +3,7 @@ package io.lightraft.server.hrana;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.hrana.request.Batch;
 import io.lightraft.server.hrana.request.Condition;
+import io.lightraft.sql.ParsedRequest;
 import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
@@ -129,12 +130,11 @@ final class BatchRun implements Condition.Progress {
             answers.nothing();
         }
         try {
-            List<Statement> writes = new ArrayList<>();
-            int begin = answers.step;
-            for (Batch.Step step : steps.subList(begin, begin + statements.size() - (transaction ? 2 : 0))) {
-                writes.add(stream.given(step.stmt()));
-            }
-            engine.execute(session, writes, options, answers);
+            List<ParsedStatement> writes = transaction ? statements.subList(1, last) : statements;
+            List<Statement> given = steps.subList(answers.step, answers.step + writes.size()).stream()
+                    .map(step -> stream.given(step.stmt()))
+                    .toList();
+            engine.execute(session, new ParsedRequest(given, writes), options, answers);
         } catch (ReplicaException.OutcomeUnknown e) {
             throw ReplicaException.OutcomeUnknown.withKey();
         }

@@ -77,8 +77,7 @@ public final class ClientStream {
     /** Describes a statement's parameters and columns, without running it. Failures are thrown; see {@link #error}. */
     public Description describe(String sql, ReadOptions reading) throws IOException {
         options = new RequestOptions(reading, true);
-        single(sql);
-        return engine.describe(session, Statement.of(sql), reading);
+        return engine.describe(session, single(sql), reading);
     }
 
     /** Converts a failure to the error that the client gets. */

@@ -3,6 +3,7 @@ package io.lightraft.server.hrana;
 import io.lightraft.server.hrana.request.Batch;
 import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.server.hrana.request.StreamRequest;
+import io.lightraft.server.hrana.request.StreamRequest.Close;
 import io.lightraft.server.hrana.request.StreamRequest.CloseSql;
 import io.lightraft.server.hrana.request.StreamRequest.Describe;
 import io.lightraft.server.hrana.request.StreamRequest.Execute;
@@ -87,9 +88,8 @@ final class PipelineReply implements ReplyWriter {
                 }
                 Json.endResponse(json);
             } else if (request instanceof Describe describe) {
-                String sql = stream.text(describe.sql(), describe.sqlId());
-                ParsedStatement parsed = ClientStream.single(sql);
-                write(parsed, stream.engine.describe(stream.session, Statement.of(sql), stream.options.reading()));
+                ParsedStatement parsed = ClientStream.single(stream.text(describe.sql(), describe.sqlId()));
+                write(parsed, stream.engine.describe(stream.session, parsed, stream.options.reading()));
             } else if (request instanceof StoreSql store) {
                 stream.store(store.sqlId(), store.sql());
                 writeDone("store_sql");
@@ -100,8 +100,10 @@ final class PipelineReply implements ReplyWriter {
                 Json.beginResponse(json, "get_autocommit");
                 json.writeBooleanProperty("is_autocommit", !stream.session.isInTransaction());
                 Json.endResponse(json);
-            } else {
+            } else if (request instanceof Close) {
                 writeDone("close"); // StreamHandler closes the stream afterwards
+            } else {
+                throw new IllegalStateException("no answer for " + request.getClass());
             }
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone

@@ -1,6 +1,7 @@
 package io.lightraft.server.http;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.ParsedRequest;
 import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
@@ -8,7 +9,6 @@ import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.Column;
-import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,24 +39,20 @@ final class QualifiedColumns implements ResultSink {
      * them, as that would slow down every query.
      */
     static ResultSink wrap(
-            ResultSink sink, SqlEngine engine, Session session, List<Statement> statements, ReadOptions options)
+            ResultSink sink, SqlEngine engine, Session session, ParsedRequest request, ReadOptions options)
             throws IOException {
         List<List<Column>> described = new ArrayList<>();
-        for (Statement statement : statements) {
-            described.add(describe(engine, session, statement, options));
+        for (List<ParsedStatement> string : request.strings()) {
+            // Of several statements in one string, the last gives the result.
+            described.add(describe(engine, session, string.get(string.size() - 1), options));
         }
         return new QualifiedColumns(sink, described);
     }
 
-    private static List<Column> describe(SqlEngine engine, Session session, Statement statement, ReadOptions options)
+    private static List<Column> describe(SqlEngine engine, Session session, ParsedStatement statement, ReadOptions options)
             throws IOException {
         try {
-            List<ParsedStatement> parsed = ParsedStatement.parse(statement);
-            // Of several statements in one text, the last gives the result.
-            return parsed.isEmpty()
-                    ? List.of()
-                    : engine.describe(session, parsed.get(parsed.size() - 1).statement(), options)
-                            .columns();
+            return engine.describe(session, statement, options).columns();
         } catch (SqlFailure | ReplicaException.Rejected e) {
             return List.of(); // running the statement will report the error
         }

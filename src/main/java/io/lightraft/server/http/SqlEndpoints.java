@@ -5,7 +5,7 @@ import io.lightraft.server.ClientWatch;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.User;
 import io.lightraft.server.http.result.ResultWriter;
-import io.lightraft.sql.ParsedStatement;
+import io.lightraft.sql.ParsedRequest;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.KeyReusedException;
@@ -50,7 +50,7 @@ final class SqlEndpoints {
     private static final int NO_CODE = -1;
 
     private interface Work {
-        void run(Session session, ResultSink sink) throws IOException;
+        void callEngine(Session session, ResultSink sink) throws IOException;
     }
 
     private final SqlEngine engine;
@@ -70,7 +70,7 @@ final class SqlEndpoints {
         try (RequestMemory.Share memory = body.share(query.timeout())) {
             // Clients of rqlite's queue send an empty list to wait until all earlier writes are done.
             boolean mayBeEmpty = query.has("queue") && query.has("wait");
-            write(body.statements(request, memory, mayBeEmpty), request, query, response);
+            write(new ParsedRequest(body.statements(request, memory, mayBeEmpty)), request, query, response);
         }
     }
 
@@ -81,7 +81,7 @@ final class SqlEndpoints {
             List<Statement> statements = request.getMethod().equals("POST")
                     ? body.statements(request, memory, false)
                     : sql == null ? List.of() : List.of(Statement.of(sql));
-            read(statements, request, query, response);
+            read(new ParsedRequest(statements), request, query, response);
         }
     }
 
@@ -91,10 +91,8 @@ final class SqlEndpoints {
      */
     void request(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         try (RequestMemory.Share memory = body.share(query.timeout())) {
-            List<Statement> statements = body.statements(request, memory, false);
-            boolean isQuery = statements.stream()
-                    .allMatch(each -> ParsedStatement.parse(each).stream().allMatch(ParsedStatement::fitsQuery));
-            if (isQuery) {
+            ParsedRequest statements = new ParsedRequest(body.statements(request, memory, false));
+            if (statements.isQuery()) {
                 read(statements, request, query, response);
             } else {
                 write(statements, request, query, response);
@@ -103,7 +101,7 @@ final class SqlEndpoints {
     }
 
     private void read(
-            List<Statement> statements, HttpServletRequest request, QueryString query, HttpServletResponse response)
+            ParsedRequest statements, HttpServletRequest request, QueryString query, HttpServletResponse response)
             throws IOException {
         ReadOptions options = new ReadOptions(level(query), freshness(query), query.timeout(), query.hasTimeout());
         Replies.results(
@@ -116,7 +114,7 @@ final class SqlEndpoints {
     }
 
     private void write(
-            List<Statement> statements, HttpServletRequest request, QueryString query, HttpServletResponse response)
+            ParsedRequest statements, HttpServletRequest request, QueryString query, HttpServletResponse response)
             throws IOException {
         boolean atomic = query.has("transaction");
         String key = key(request);
@@ -142,21 +140,21 @@ final class SqlEndpoints {
             error = "outcome unknown: " + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
         }
         if (error != null) {
-            results.failRest(atomic ? 1 : statements.size(), NO_CODE, error);
+            results.failRest(atomic ? 1 : statements.given().size(), NO_CODE, error);
         }
         results.finish(error, query.has("queue") ? lastNumber.incrementAndGet() : null);
     }
 
     /** Runs the statements of a request, if it has any. Cancels them if the client disconnects. */
     private void inNewSession(
-            List<Statement> statements,
+            ParsedRequest statements,
             HttpServletRequest request,
             QueryString query,
             ReadOptions options,
             ResultSink results,
             Work work)
             throws IOException {
-        if (statements.isEmpty()) {
+        if (statements.given().isEmpty()) {
             return;
         }
         clients.checkCapacity();
@@ -167,7 +165,7 @@ final class SqlEndpoints {
             ResultSink sink = query.has(QualifiedColumns.KEY)
                     ? QualifiedColumns.wrap(results, engine, session, statements, options)
                     : results;
-            work.run(session, sink);
+            work.callEngine(session, sink);
         } finally {
             answered.run();
         }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record SqlHead(String verb, String word, @Nullable String table, boolean temporary) {
 
     private static final Set<String> WRITES_ROWS = Set.of("INSERT", "REPLACE", "UPDATE", "DELETE");
-    private static final Set<String> BEHIND_WITH = Set.of("SELECT", "VALUES", "INSERT", "REPLACE", "UPDATE", "DELETE");
+    private static final Set<String> AFTER_WITH = Set.of("SELECT", "VALUES", "INSERT", "REPLACE", "UPDATE", "DELETE");
     private static final Set<String> CHANGES_SCHEMA = Set.of("CREATE", "ALTER", "DROP", "ANALYZE");
     /** The keywords that come right before the name. Most of them can also be names themselves. */
     private static final Set<String> BEFORE_NAME = Set.of("INTO", "FROM", "TABLE", "INDEX", "VIEW", "TRIGGER");
@@ -44,15 +44,15 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
             lexer.next();
             name = lexer.next();
         }
-        Token behind = lexer.next();
-        if (name != null && name.isWord("IF") && behind != null && behind.kind() == Token.Kind.WORD) {
-            if (behind.isWord("NOT")) {
+        Token next = lexer.next();
+        if (name != null && name.isWord("IF") && next != null && next.kind() == Token.Kind.WORD) {
+            if (next.isWord("NOT")) {
                 lexer.next(); // EXISTS
             }
             name = lexer.next();
-            behind = lexer.next();
+            next = lexer.next();
         }
-        if (name != null && behind != null && behind.isOther('.')) {
+        if (name != null && next != null && next.isOther('.')) {
             temporary |= name.text().equalsIgnoreCase("temp");
             name = lexer.next();
         }
@@ -68,7 +68,7 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
                 token = lexer.next();
                 depth += token == null ? 0 : token.isOther('(') ? 1 : token.isOther(')') ? -1 : 0;
             } while (token != null
-                    && (depth > 0 || token.kind() != Token.Kind.WORD || !BEHIND_WITH.contains(upperCase(token))));
+                    && (depth > 0 || token.kind() != Token.Kind.WORD || !AFTER_WITH.contains(upperCase(token))));
         }
         return token;
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param on the new value of the setting
  * @param refusal why a {@link Kind#REFUSED} statement is refused; otherwise empty
  * @param code the error code of the refusal
+ * @param sizeBound an upper bound for the {@link QuerySize}, from the text alone
  */
 public record SqlText(
         String sql,
@@ -29,7 +30,8 @@ public record SqlText(
         @Nullable Setting setting,
         boolean on,
         String refusal,
-        int code) {
+        int code,
+        double sizeBound) {
 
     public enum Kind {
         /** Goes through the log. */
@@ -59,20 +61,26 @@ public record SqlText(
     /** Functions that are disabled on every node. SQLite refuses to rebuild a file whose definitions use one. */
     private static final Set<String> CLOSED = Set.of("load_extension", "fts3_tokenizer");
 
+    private static final Predicate<Token> RESERVED = name -> name.isName() && name.startsWith(RESERVED_PREFIX);
+
     /** Functions and tables that answer differently on each node. */
-    private static final Predicate<Token> OF_THE_NODE =
+    private static final Predicate<Token> NODE_DEPENDENT =
             name -> name.startsWith(PRAGMA) && !Pragmas.isOfTheData(name.text().substring(PRAGMA.length()))
                     || name.startsWith("dbstat") && name.text().equalsIgnoreCase("dbstat");
 
     static SqlText of(String sql, Kind kind) {
-        return new SqlText(sql, kind, SqlHead.of(sql), TransactionControl.NOTHING, null, false, "", 0);
+        return of(sql, kind, SqlHead.of(sql));
+    }
+
+    private static SqlText of(String sql, Kind kind, SqlHead head) {
+        return new SqlText(sql, kind, head, TransactionControl.NOTHING, null, false, "", 0, QuerySize.atMost(sql));
     }
 
     static SqlText setting(Setting setting, boolean on) {
         // query_only is handled at the session's node. Setting it on a node's writer would stop that node from writing.
         String value = setting == Setting.QUERY_ONLY ? "" : " = " + (on ? 1 : 0);
         String sql = "PRAGMA " + setting.pragma() + value;
-        return new SqlText(sql, Kind.SETTING, SqlHead.of(sql), TransactionControl.NOTHING, setting, on, "", 0);
+        return new SqlText(sql, Kind.SETTING, SqlHead.of(sql), TransactionControl.NOTHING, setting, on, "", 0, 0);
     }
 
     /** Creates a statement that Lightraft refuses, although SQLite would run it. */
@@ -81,7 +89,7 @@ public record SqlText(
     }
 
     public static SqlText refused(String sql, int code, String why) {
-        return new SqlText(sql, Kind.REFUSED, SqlHead.of(sql), TransactionControl.NOTHING, null, false, why, code);
+        return new SqlText(sql, Kind.REFUSED, SqlHead.of(sql), TransactionControl.NOTHING, null, false, why, code, 0);
     }
 
     /** The text to show to people. */
@@ -114,7 +122,9 @@ public record SqlText(
         }
         SqlHead head = SqlHead.of(given);
         String table = head.table();
-        Token name = TableNames.find(given, some -> some.isName() && some.startsWith(RESERVED_PREFIX));
+        // Nearly all statements have no special name, which one pass over the text shows.
+        boolean special = TableNames.find(given, RESERVED.or(NODE_DEPENDENT)) != null;
+        Token name = special ? TableNames.find(given, RESERVED) : null;
         TransactionControl control = TransactionControl.parse(given);
         String reserved = name != null ? name.text() : table != null ? table : control.text();
         if (reserved.regionMatches(true, 0, RESERVED_PREFIX, 0, RESERVED_PREFIX.length())) {
@@ -131,9 +141,18 @@ public record SqlText(
             return refused(given, "_lightraft_registry is closed, in texts as well; give the value as a parameter");
         }
         if (!control.isNone()) {
-            return new SqlText(given, Kind.CONTROL, head, control, null, false, "", 0);
+            return new SqlText(given, Kind.CONTROL, head, control, null, false, "", 0, 0);
         }
-        String sql = VisibleSchema.rewrite(given);
+        Token nodeDependent = special ? TableNames.find(given, NODE_DEPENDENT) : null;
+        return classify(VisibleSchema.rewrite(given), head, nodeDependent);
+    }
+
+    /**
+     * Classifies a statement that controls no transaction.
+     *
+     * @param nodeDependent the first name in it whose answer differs from node to node; null if there is none
+     */
+    private static SqlText classify(String sql, SqlHead head, @Nullable Token nodeDependent) {
         return switch (head.verb()) {
             case "INSERT", "REPLACE", "UPDATE", "DELETE" ->
                 head.isSchemaTable() && VirtualTableRow.of(sql) == null
@@ -141,8 +160,8 @@ public record SqlText(
                                 sql,
                                 "the schema can't be written to: a mistake in it would make the database unreadable on"
                                         + " every node; use CREATE, ALTER and DROP")
-                        : checked(sql, Kind.WRITE);
-            case "DROP", "REINDEX", "ANALYZE" -> of(sql, Kind.WRITE);
+                        : write(sql, Kind.WRITE, head, nodeDependent);
+            case "DROP", "REINDEX", "ANALYZE" -> of(sql, Kind.WRITE, head);
             case "CREATE", "ALTER" -> {
                 List<Token> tokens = SqlLexer.tokens(sql);
                 String complaint = tokens.stream().anyMatch(token -> token.isName() && CLOSED.contains(lower(token)))
@@ -150,7 +169,7 @@ public record SqlText(
                         : CurrentTimeInSchema.complaint(tokens);
                 yield complaint != null
                         ? refused(sql, complaint)
-                        : checked(sql, head.temporary() ? Kind.TEMPORARY : Kind.WRITE);
+                        : write(sql, head.temporary() ? Kind.TEMPORARY : Kind.WRITE, head, nodeDependent);
             }
             case "PRAGMA" -> Pragmas.parse(sql);
             case "EXPLAIN" -> explain(sql);
@@ -165,7 +184,7 @@ public record SqlText(
                         ? refused(sql, "VACUUM INTO is not available: the file would be one node's; take a backup")
                         : of(sql, Kind.NOTHING);
             case "" -> of(sql, new SqlLexer(sql).next() == null ? Kind.NOTHING : Kind.READ);
-            default -> of(sql, TableNames.find(sql, OF_THE_NODE) == null ? Kind.READ : Kind.LOCAL_READ);
+            default -> of(sql, nodeDependent == null ? Kind.READ : Kind.LOCAL_READ, head);
         };
     }
 
@@ -176,13 +195,12 @@ public record SqlText(
                 : of(sql, Kind.LOCAL_READ);
     }
 
-    private static SqlText checked(String sql, Kind kind) {
-        Token name = TableNames.find(sql, OF_THE_NODE);
-        return name == null
-                ? of(sql, kind)
+    private static SqlText write(String sql, Kind kind, SqlHead head, @Nullable Token nodeDependent) {
+        return nodeDependent == null
+                ? of(sql, kind, head)
                 : refused(
                         sql,
-                        "\"" + name.text().toLowerCase(Locale.ROOT) + "\" can't be part of a write: its answer differs"
+                        "\"" + lower(nodeDependent) + "\" can't be part of a write: its answer differs"
                                 + " from node to node; read it first and send the value");
     }
 

@@ -105,8 +105,8 @@ public final class ClientTransaction {
                 deadline.remaining(),
                 work);
         long since = environment.fates().clockMillis();
-        long end = deadline.nanoTime();
-        long workEnd = Math.max(end, environment.time().nanoTime() + work.toNanos());
+        Deadline end = deadline;
+        Deadline workEnd = in(Math.max(remaining(deadline), work.toNanos()));
         long lastTerm = term;
         boolean interrupted = false;
         try {
@@ -116,8 +116,8 @@ public final class ClientTransaction {
                         ask(where, request, end, workEnd, () -> replyFromLocalState(key, fromTerm, since));
                 if (Thread.interrupted()) { // clears the flag, which would keep it from finding the outcome
                     interrupted = true;
-                    end = Math.min(end, environment.time().nanoTime() + INTERRUPTED_NANOS);
-                    workEnd = Math.min(workEnd, end);
+                    end = in(Math.min(remaining(end), INTERRUPTED_NANOS));
+                    workEnd = end;
                 }
                 if (reply.status() == Status.COMMITTED) {
                     // Wait until it is applied here, so that the next read on this node sees it, whatever its level.
@@ -134,9 +134,9 @@ public final class ClientTransaction {
                 } else if (reply.status() != Status.UNKNOWN && reply.status() != Status.NOT_KNOWN) {
                     return reply;
                 }
-                TransactionReply replyFromLocalState = replyFromLocalState(key, lastTerm, since);
-                if (replyFromLocalState != null) {
-                    return replyFromLocalState;
+                TransactionReply local = replyFromLocalState(key, lastTerm, since);
+                if (local != null) {
+                    return local;
                 }
                 boolean atWork =
                         reply.message().equals(ServedTransaction.AT_WORK) && environment.leadsStill(where, term);
@@ -157,8 +157,8 @@ public final class ClientTransaction {
     private TransactionReply ask(
             int where,
             TransactionRequest request,
-            long end,
-            long workEnd,
+            Deadline end,
+            Deadline workEnd,
             Supplier<@Nullable TransactionReply> otherwise) {
         long left = remaining(end);
         long answerTimeout = left > 0 ? left : Math.min(ANSWER_TIMEOUT_NANOS, remaining(workEnd));
@@ -187,12 +187,21 @@ public final class ClientTransaction {
                     lastTerm == TransactionFates.ANY_TERM
                             ? "the leader does not know it any more"
                             : "the leader changed");
+        } else if (fate instanceof CommitFate.Undecided || fate instanceof CommitFate.Forgotten) {
+            return null;
+        } else {
+            throw new IllegalStateException("no reply for " + fate);
         }
-        return null;
     }
 
-    private long remaining(long end) {
-        return Math.max(0, end - environment.time().nanoTime());
+    /** Returns a deadline on the environment's clock, which tests control. */
+    private Deadline in(long nanos) {
+        return new Deadline(environment.time().nanoTime() + nanos);
+    }
+
+    /** Returns the nanoseconds until a deadline on the environment's clock; 0 if it has passed. */
+    private long remaining(Deadline deadline) {
+        return Math.max(0, deadline.nanoTime() - environment.time().nanoTime());
     }
 
     /** Rolls the transaction back at once, unless it is over, and stops its statement. May be called by any thread. */
@@ -206,8 +215,7 @@ public final class ClientTransaction {
     }
 
     /** Sends statements to the leader. Before the first answer any leader will do, afterwards only the same one. */
-    private TransactionReply run(Command.Write command, Deadline deadline, Duration work) {
-        long end = deadline.nanoTime();
+    private TransactionReply run(Command.Write command, Deadline end, Duration work) {
         while (true) {
             Integer leader = sequence == 0 ? environment.leader() : host;
             if (leader != null) {

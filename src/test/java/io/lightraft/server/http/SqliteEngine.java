@@ -1,6 +1,8 @@
 package io.lightraft.server.http;
 
 import io.lightraft.server.http.result.ResultWriter;
+import io.lightraft.sql.ParsedRequest;
+import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.Description;
@@ -92,8 +94,9 @@ final class SqliteEngine implements SqlEngine {
     }
 
     @Override
-    public synchronized void execute(Session session, List<Statement> statements, WriteOptions options, ResultSink sink)
+    public synchronized void execute(Session session, ParsedRequest request, WriteOptions options, ResultSink sink)
             throws IOException {
+        List<Statement> statements = request.given();
         boolean atomic = options.atomic();
         lastTimeout = options.timeout();
         lastKey = options.idempotencyKey();
@@ -123,8 +126,8 @@ final class SqliteEngine implements SqlEngine {
     }
 
     @Override
-    public synchronized Description describe(Session session, Statement statement, ReadOptions options) {
-        try (PreparedStatement prepared = connection.prepareStatement(statement.sql())) {
+    public synchronized Description describe(Session session, ParsedStatement statement, ReadOptions options) {
+        try (PreparedStatement prepared = connection.prepareStatement(statement.text().sql())) {
             return new Description(List.of(), Cursor.describe(prepared), true);
         } catch (SQLException e) {
             throw new SqlFailure(e.getErrorCode(), String.valueOf(e.getMessage()));
@@ -132,8 +135,9 @@ final class SqliteEngine implements SqlEngine {
     }
 
     @Override
-    public synchronized void query(Session session, List<Statement> statements, ReadOptions options, ResultSink sink)
+    public synchronized void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink)
             throws IOException {
+        List<Statement> statements = request.given();
         lastOptions = options;
         if (failureAfterRows < 0) {
             throwFailure();

@@ -1,5 +1,7 @@
 package io.lightraft.server.tcp;
 
+import io.lightraft.sql.ParsedRequest;
+import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.Description;
@@ -85,20 +87,21 @@ class SqliteFileEngine implements SqlEngine {
     }
 
     @Override
-    public Description describe(Session session, Statement statement, ReadOptions options) {
+    public Description describe(Session session, ParsedStatement statement, ReadOptions options) {
         throw new UnsupportedOperationException("none of these clients asks");
     }
 
     @Override
-    public void query(Session session, List<Statement> statements, ReadOptions options, ResultSink sink)
+    public void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink)
             throws IOException {
+        List<Statement> statements = request.given();
         for (Statement statement : statements) {
             run(session, statement, options, sink);
         }
     }
 
     @Override
-    public void execute(Session session, List<Statement> statements, WriteOptions options, ResultSink sink)
+    public void execute(Session session, ParsedRequest request, WriteOptions options, ResultSink sink)
             throws IOException {
         throw new UnsupportedOperationException("The listener runs statements one by one");
     }
