@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabaseTests {
 
@@ -517,5 +518,43 @@ class DatabaseTests {
         node.database.run(session, insert, ReadOptions.DEFAULT, sink);
         assertThat(sink.lines)
                 .containsExactly("changed 2 3", "columns [a]", "row [0]", "end", "columns [a]", "row [3]", "end");
+    }
+
+    /** Root pages differ between nodes, so a write that saw the real ones would store other values on each. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO t(a) SELECT max(rootpage) FROM sqlite_master",
+                "INSERT INTO t(a) SELECT max(rootpage) FROM 'sqlite_master'",
+                "INSERT INTO t(a) SELECT max(rootpage) FROM t, main.'sqlite_schema'",
+                "INSERT INTO t(view, a) SELECT 0, max(rootpage) FROM sqlite_master",
+                "INSERT INTO t VALUES('trigger', (SELECT count(*) FROM sqlite_master))",
+                "INSERT INTO t VALUES('explain', (SELECT count(*) FROM sqlite_schema))",
+                "UPDATE t SET view = 0, a = (SELECT count(*) FROM sqlite_schema)",
+                "UPDATE t SET a = rootpage FROM sqlite_master WHERE name = 't'",
+                "UPDATE t SET a = s.rootpage FROM main.sqlite_schema s WHERE name = 't' AND 1 IN (SELECT 1)"
+            })
+    void noWriteSeesLightraftsOwnTablesOrRealRootPages(String write) throws IOException {
+        run("CREATE TABLE t(view, a)");
+        run("INSERT INTO t VALUES(0, 0)");
+
+        run(write);
+
+        assertThat(run("SELECT max(a) AS a FROM t")).isEqualTo(run("SELECT 1 AS a"));
+    }
+
+    @Test
+    void aSavepointWithoutANameIsNotTheTransaction() throws IOException {
+        run("CREATE TABLE t(a)");
+        run("BEGIN");
+        run("INSERT INTO t VALUES(1)");
+
+        assertThat(run("RELEASE \"\"")).singleElement().asString().contains("no such savepoint");
+        run("SAVEPOINT ''");
+        run("RELEASE ''");
+
+        assertThat(session.isInTransaction()).isTrue();
+        run("ROLLBACK");
+        assertThat(run("SELECT count(*) AS a FROM t")).isEqualTo(run("SELECT 0 AS a"));
     }
 }

@@ -152,7 +152,7 @@ final class Pragmas {
         Token value = argument.get(argument.size() - (argument.get(0).isOther('(') ? 2 : 1));
         String text = lower(value);
         return ON.contains(text)
-                || text.matches("0*[1-9].*") && argument.stream().noneMatch(token -> token.isOther('-'));
+                || text.matches("(0*[1-9]|0x0*[1-9a-f]).*") && argument.stream().noneMatch(token -> token.isOther('-'));
     }
 
     private static String lower(Token token) {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Savepoints<S extends @Nullable Object> {
 
-    private record Savepoint<S extends @Nullable Object>(String name, S state) {}
+    /** A savepoint, or a BEGIN, which has no name. A savepoint's name may be empty. */
+    private record Savepoint<S extends @Nullable Object>(@Nullable String name, S state) {}
 
     private final List<Savepoint<S>> open = new ArrayList<>();
 
@@ -36,7 +37,7 @@ public final class Savepoints<S extends @Nullable Object> {
             case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY -> {
                 S state = undo(0, now); // rolls back an earlier transaction that was lost and never ended
                 open.clear();
-                open.add(new Savepoint<>("", state));
+                open.add(new Savepoint<>(null, state));
                 yield state;
             }
             case SAVEPOINT -> {
@@ -73,7 +74,7 @@ public final class Savepoints<S extends @Nullable Object> {
 
     private int last(String name) {
         int at = open.size() - 1;
-        while (at >= 0 && !open.get(at).name().equals(name)) {
+        while (at >= 0 && !name.equals(open.get(at).name())) {
             at--;
         }
         return at;

@@ -36,6 +36,10 @@ public record TransactionControl(Kind kind, String text) {
         Kind(String form) {
             this.form = Pattern.compile(form);
         }
+
+        private boolean namesSavepoint() {
+            return this == SAVEPOINT || this == RELEASE || this == ROLLBACK_TO;
+        }
     }
 
     static final TransactionControl NOTHING = new TransactionControl(Kind.NONE, "");
@@ -57,8 +61,7 @@ public record TransactionControl(Kind kind, String text) {
                 .filter(some -> some.form.matcher(words).matches())
                 .findFirst()
                 .orElse(Kind.NONE);
-        boolean named = kind == Kind.SAVEPOINT || kind == Kind.RELEASE || kind == Kind.ROLLBACK_TO;
-        return new TransactionControl(kind, named ? tokens[tokens.length - 1].text() : "");
+        return new TransactionControl(kind, kind.namesSavepoint() ? tokens[tokens.length - 1].text() : "");
     }
 
     /** Normalizes a token for matching: a word to upper case, a quoted name to "name", anything else to "!". */
@@ -72,7 +75,7 @@ public record TransactionControl(Kind kind, String text) {
 
     /** Whether the statement is a SAVEPOINT, RELEASE or ROLLBACK TO. */
     public boolean isSavepoint() {
-        return !text.isEmpty();
+        return kind.namesSavepoint();
     }
 
     /** Returns the savepoint's name with ASCII letters in lower case, since SQLite ignores their case. */

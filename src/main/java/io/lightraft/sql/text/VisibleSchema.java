@@ -54,9 +54,6 @@ final class VisibleSchema {
             " \\w+ AS \\(SELECT (\\*|" + Pattern.quote(SCHEMA_COLUMNS) + ")(, rowid)? FROM \\S+ WHERE \\S+ NOT GLOB '"
                     + SqlText.RESERVED_PREFIX + "\\*'( ORDER BY 1, 2, 3, 4 LIMIT -1)?\\),?");
 
-    /** Statements that are not rewritten, because their stored definition or their plan would show the change. */
-    private static final Set<String> LEFT_ALONE = Set.of("VIEW", "TRIGGER", "EXPLAIN");
-
     private VisibleSchema() {}
 
     /** Undoes {@link #rewrite} for display, as the author would not recognize the rewritten statement. */
@@ -87,20 +84,20 @@ final class VisibleSchema {
         if (!isSuspect(sql)) {
             return sql;
         }
+        SqlHead head = SqlHead.of(sql);
+        if (head.verb().equals("EXPLAIN") || head.word().equals("VIEW") || head.word().equals("TRIGGER")) {
+            return sql; // the plan or the stored definition would show the change
+        }
         List<Token> tokens = SqlLexer.tokens(sql);
         int first = 0;
-        while (first < tokens.size()
-                && !tokens.get(first).isWord("SELECT")
-                && !tokens.get(first).isWord("WITH")) {
-            if (LEFT_ALONE.contains(tokens.get(first++).text().toUpperCase(Locale.ROOT))) {
-                return sql;
-            }
+        while (first < tokens.size() && !beginsQuery(tokens.get(first), head)) {
+            first++;
         }
         StringBuilder text = new StringBuilder(sql);
         Set<String> tables = new TreeSet<>();
         for (int i = tokens.size() - 1; i > first; i--) { // backwards, so that earlier offsets stay valid
             Token token = tokens.get(i);
-            String name = token.isName() ? token.text().toLowerCase(Locale.ROOT) : "";
+            String name = mayBeTable(token, tokens.get(i - 1)) ? token.text().toLowerCase(Locale.ROOT) : "";
             boolean isCall = i + 1 < tokens.size() && tokens.get(i + 1).isOther('(');
             if (QUERIES.containsKey(name) && !isCall) {
                 tables.add(name);
@@ -125,6 +122,22 @@ final class VisibleSchema {
         }
         Token last = tokens.get(begin + 1).isWord("RECURSIVE") ? tokens.get(begin + 1) : keyword;
         return text.insert(last.end(), " " + queries + ",").toString();
+    }
+
+    /** Whether the tables that a statement reads, and not the one that it writes, come after this token. */
+    private static boolean beginsQuery(Token token, SqlHead head) {
+        return token.isWord("SELECT") || token.isWord("WITH") || token.isWord("FROM") && head.verb().equals("UPDATE");
+    }
+
+    /** SQLite also takes a string literal for a table's name. */
+    private static boolean mayBeTable(Token token, Token previous) {
+        return token.isName()
+                || token.kind() == Token.Kind.STRING
+                        && (previous.isWord("FROM")
+                                || previous.isWord("JOIN")
+                                || previous.isOther(',')
+                                || previous.isOther('.')
+                                || previous.isOther('('));
     }
 
     private static String columns(String table, String rowid) {
