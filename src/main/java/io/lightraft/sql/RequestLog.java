@@ -126,14 +126,17 @@ public final class RequestLog {
         long start = System.nanoTime();
         Outcome outcome = Outcome.FAILED;
         UserLimits limits = session.limits();
-        limits.begin();
         try {
-            outcome = request.perform();
+            limits.begin();
+            try {
+                outcome = request.perform();
+            } finally {
+                limits.end();
+            }
         } catch (ReplicaException e) {
             outcome = Outcome.of(e);
             throw e;
         } finally {
-            limits.end();
             long nanos = System.nanoTime() - start;
             Purpose purpose = Purpose.of(statements);
             durations(purpose, outcome).add(nanos);

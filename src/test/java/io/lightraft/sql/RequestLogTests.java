@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,5 +126,14 @@ class RequestLogTests {
     private void run(RequestLog log, Statement statement) throws IOException {
         List<ParsedStatement> parsed = ParsedStatement.parse(statement);
         log.measure(session, parsed, () -> Outcome.DONE);
+    }
+
+    @Test
+    void whatExceedsItsUsersLimitIsCountedAsRefused() {
+        AtomicInteger running = new AtomicInteger(1);
+        session.limitTo(new UserLimits("ann", 0, 1, running));
+
+        assertThat(counted("INSERT INTO t VALUES(1)")).containsExactly("WRITE REFUSED");
+        assertThat(running).hasValue(1);
     }
 }

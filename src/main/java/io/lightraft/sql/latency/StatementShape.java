@@ -51,6 +51,8 @@ record StatementShape(String sql, boolean whole) {
         private int byDepth = -1;
         /** The depth of the current VALUES or IN, which lists follow; -1 outside of one. */
         private int listDepth = -1;
+        /** Whether the last token was the FROM of IS DISTINCT FROM, which a value follows and no table. */
+        private boolean afterDistinctFrom;
 
         Writer(String text) {
             this.text = text;
@@ -75,6 +77,7 @@ record StatementShape(String sql, boolean whole) {
                 shape.append(constant ? "?" : text.substring(start, end.end()));
                 follow(token);
                 collapse(token);
+                afterDistinctFrom = token.isWord("FROM") && last != null && last.isWord("DISTINCT");
                 before = end;
                 if (shape.length() > 2 * MAX_CHARACTERS) {
                     break;
@@ -118,7 +121,7 @@ record StatementShape(String sql, boolean whole) {
 
         private boolean isConstant(Token token) {
             if (token.kind() == Kind.STRING) {
-                return !follows(BEFORE_NAMES);
+                return afterDistinctFrom || !follows(BEFORE_NAMES);
             } else if (token.kind() == Kind.QUOTED) {
                 return text.charAt(token.start()) == '"' && isWhereAValueStands(token);
             }
@@ -147,7 +150,7 @@ record StatementShape(String sql, boolean whole) {
                 return false;
             }
             boolean inList = listDepth >= 0 && depth == listDepth + 1 && (last.isOther('(') || last.isOther(','));
-            return inList || follows(BEFORE_VALUES) || "=<>|".indexOf(text.charAt(last.end() - 1)) >= 0;
+            return inList || afterDistinctFrom || follows(BEFORE_VALUES) || "=<>|".indexOf(text.charAt(last.end() - 1)) >= 0;
         }
 
         private boolean follows(Set<String> words) {

@@ -17,6 +17,7 @@ class StatementShapeTests {
             value = {
                 "SELECT * FROM t WHERE a = 'O''Hara' AND b > 4.5 ~ SELECT * FROM t WHERE a = ? AND b > ?",
                 "SELECT 0x1F, 1e-5, 1E+5, .5, x'c0ffee', 12 ~ SELECT ?, ?, ?, ?, ?, ?",
+                "SELECT a FROM t WHERE a IS NOT DISTINCT FROM 'x' ~ SELECT a FROM t WHERE a IS NOT DISTINCT FROM ?",
                 "SELECT a1, t.b2 FROM t2 ~ SELECT a1, t.b2 FROM t2",
                 "SELECT a /* of	Bob */ , b FROM t -- 7 ~ SELECT a , b FROM t",
                 "SELECT \"a\" FROM \"t\" WHERE \"a\" = 1 AND \"b\" = 2 ~ SELECT \"a\" FROM \"t\" WHERE \"a\" = ? AND \"b\" = ?",
