@@ -21,6 +21,7 @@ final class ClientStreams implements AutoCloseable {
 
     private static final long LIFETIME_NANOS = Duration.ofHours(1).toNanos();
     private static final long MAX_BYTES = 32 << 20;
+    private static final long LARGE_BYTES = 1 << 20;
     private static final int SECRET_BYTES = 16;
     private static final Pattern BATON = Pattern.compile("([0-9]{1,9})\\..*");
 
@@ -63,6 +64,9 @@ final class ClientStreams implements AutoCloseable {
             IdleStream one = new IdleStream(stream, stream.bytes(), System.nanoTime());
             kept.put(baton, one);
             bytes += one.bytes;
+            if (one.bytes > LARGE_BYTES) {
+                evictLarge(ended);
+            }
             Iterator<IdleStream> oldest = kept.values().iterator();
             while (oldest.hasNext() && isOver(one = oldest.next())) {
                 oldest.remove();
@@ -71,6 +75,18 @@ final class ClientStreams implements AutoCloseable {
             }
         }
         ended.forEach(ClientStream::end);
+    }
+
+    /** Makes space among the large streams, oldest first. Otherwise one client could end the streams of all others. */
+    private void evictLarge(List<ClientStream> ended) {
+        for (Iterator<IdleStream> all = kept.values().iterator(); bytes > MAX_BYTES && all.hasNext(); ) {
+            IdleStream one = all.next();
+            if (one.bytes > LARGE_BYTES) {
+                all.remove();
+                bytes -= one.bytes;
+                ended.add(one.stream);
+            }
+        }
     }
 
     private boolean isOver(IdleStream one) {

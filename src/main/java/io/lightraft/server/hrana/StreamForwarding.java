@@ -106,6 +106,8 @@ final class StreamForwarding {
             if (response.isCommitted()) {
                 throw e; // this cuts the connection
             }
+            response.resetBuffer(); // the error takes the place of what was copied so far
+            response.setStatus(HttpServletResponse.SC_OK);
             throw failure(node, e);
         }
     }

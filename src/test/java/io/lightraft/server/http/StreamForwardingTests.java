@@ -37,6 +37,8 @@ class StreamForwardingTests {
     private ServerSocket other;
     private CompletableFuture<Void> hungUp;
     private HttpListener listener;
+    /** Whether node 1 hangs up after a few bytes instead. */
+    private volatile boolean breaksEarly;
 
     @BeforeEach
     void start() throws IOException {
@@ -75,6 +77,11 @@ class StreamForwardingTests {
             InputStream in = socket.getInputStream();
             while (in.read() != '}') {} // the end of the request
             String head = "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: " + 2 * ROWS_BYTES;
+            if (breaksEarly) {
+                in.skipNBytes(1); // unread input would reset the connection
+                socket.getOutputStream().write((head + "\r\n\r\nxxxxx").getBytes(UTF_8));
+                return;
+            }
             socket.getOutputStream().write((head + "\r\n\r\n" + "x".repeat(ROWS_BYTES)).getBytes(UTF_8));
             in.readAllBytes();
         } catch (IOException e) {
@@ -105,27 +112,32 @@ class StreamForwardingTests {
                         new MemberStatus(there, true, false, 42L, 0L, reachable))));
     }
 
-    private Socket ask(String query) throws IOException {
+    private Socket ask(String query, String headers) throws IOException {
         Socket client = new Socket(InetAddress.getLoopbackAddress(), listener.port());
         client.setSoTimeout(20_000);
         String body = "{\"baton\":\"1.x\",\"batch\":{\"steps\":[]}}";
         client.getOutputStream()
-                .write(("POST /v3/cursor" + query + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length()
-                                + "\r\n\r\n" + body)
+                .write(("POST /v3/cursor" + query + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "Content-Length: "
+                                + body.length() + "\r\n\r\n" + body)
                         .getBytes(UTF_8));
+        return client;
+    }
+
+    private Socket askAndReadTheBeginning(String query) throws IOException {
+        Socket client = ask(query, "");
         assertThat(client.getInputStream().readNBytes(5_000)).asString(UTF_8).startsWith("HTTP/1.1 200");
         return client;
     }
 
     @Test
     void theOtherNodeIsLeftAloneWhenTheClientHasGone() throws Exception {
-        ask("").close();
+        askAndReadTheBeginning("").close();
         await().atMost(Duration.ofSeconds(20)).until(hungUp::isDone);
     }
 
     @Test
     void theClientIsLeftAloneWhenTheOtherNodeIsLost() throws Exception {
-        try (Socket client = ask("")) {
+        try (Socket client = askAndReadTheBeginning("")) {
             reachable(false);
             assertThat(client.getInputStream().readAllBytes()).hasSizeLessThan(2 * ROWS_BYTES);
         }
@@ -133,6 +145,17 @@ class StreamForwardingTests {
 
     @Test
     void everyCharacterThatThePortTakesInAQueryIsForwarded() throws Exception {
-        ask("?a=\"<>[\\]^`{|}").close();
+        askAndReadTheBeginning("?a=\"<>[\\]^`{|}").close();
+    }
+
+    @Test
+    void anErrorHasNothingOfTheAnswerThatBrokeOff() throws Exception {
+        breaksEarly = true;
+        try (Socket client = ask("", "Connection: close\r\n")) {
+            assertThat(client.getInputStream().readAllBytes())
+                    .asString(UTF_8)
+                    .contains("base_url")
+                    .doesNotContain("xxxxx");
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,10 +46,13 @@ public record Stmt(
             positional.add(value.toSqlite());
         }
         for (NamedValue value : namedArgs) {
-            String name = value.name();
-            named.put(
-                    name.matches("(?s)[:@$].*") ? name.substring(1) : name,
-                    value.value().toSqlite());
+            String name = value.name().matches("(?s)[:@$].*") ? value.name().substring(1) : value.name();
+            Object bound = value.value().toSqlite();
+            if (named.containsKey(name) && !Objects.deepEquals(named.get(name), bound)) {
+                throw new IllegalArgumentException("there are two values for the name " + name
+                        + ", whose prefix (:, @ or $) makes no difference here; rename one parameter");
+            }
+            named.put(name, bound);
         }
         if (!positional.isEmpty() && !named.isEmpty()) {
             throw new IllegalArgumentException("both args and named_args");
