@@ -1,6 +1,8 @@
 package io.lightraft.server.access;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Predicate;
 import org.springframework.web.HttpRequestHandler;
 
@@ -15,6 +17,16 @@ public record Route(String path, UserRole role, HttpRequestHandler handler, Pred
     /** A route for all requests to the path. */
     public Route(String path, UserRole role, HttpRequestHandler handler) {
         this(path, role, handler, request -> true);
+    }
+
+    /**
+     * Sorts routes so that the first match is the most specific one, in whatever order they were listed. Otherwise a new
+     * path would get the handler and the role of a shorter one that ends in {@code *}.
+     */
+    public static List<Route> mostSpecificFirst(List<Route> routes) {
+        return routes.stream()
+                .sorted(Comparator.comparingInt(route -> route.path.endsWith("*") ? -route.path.length() : Integer.MIN_VALUE))
+                .toList();
     }
 
     public boolean matches(HttpServletRequest request) {

@@ -58,7 +58,7 @@ final class ErrorReplies extends ErrorReportValve {
     private static String detail(int status, Request request) {
         return switch (status) {
             case 400 ->
-                "the request is no valid HTTP: a bad request line, path or header, more than 64 KB of them, or a body"
+                "the request is not valid HTTP: a bad request line, path or header, more than 64 KB of them, or a body"
                         + " that ends too early. Check the escapes in the URL, and send what is long in the body. A"
                         + " host's name has no _ in it; use another one, or an address.";
             case 404 -> "there is nothing at this path. GET /admin tells the calls of the administration.";

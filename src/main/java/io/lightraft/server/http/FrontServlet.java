@@ -30,7 +30,7 @@ final class FrontServlet extends HttpServlet {
         node = Integer.toString(nodeIndex);
         this.guard = guard;
         this.logins = logins;
-        this.routes = List.copyOf(routes);
+        this.routes = Route.mostSpecificFirst(routes);
     }
 
     /** How many requests have come in so far. */

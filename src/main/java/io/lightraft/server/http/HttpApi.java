@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.web.HttpRequestHandler;
 
-/** The paths of the http port for SQL as JSON, rqlite's and our own. */
+/** The paths of the http port, each with the role that it needs. Hrana and the console list their own. */
 public final class HttpApi {
 
     private HttpApi() {}
@@ -43,6 +44,20 @@ public final class HttpApi {
                 get("/readyz*", UserRole.ANYBODY, ready::ready),
                 get("/livez*", UserRole.ANYBODY, ready::live),
                 get("/openapi.yaml", UserRole.ANYBODY, (request, parameters, response) -> describe(response)));
+    }
+
+    /** Returns the paths that Spring MVC serves, with their roles. */
+    static List<Route> managementRoutes(HttpRequestHandler management) {
+        return List.of(
+                new Route("/actuator*", UserRole.METRICS, management),
+                // Probes usually can't log in.
+                new Route("/actuator/health/liveness", UserRole.ANYBODY, management),
+                new Route("/actuator/health/readiness", UserRole.ANYBODY, management),
+                new Route("/admin*", UserRole.ADMIN, management),
+                // The console needs these for every user.
+                new Route("/admin/cluster", UserRole.METRICS, management),
+                new Route("/admin/login", UserRole.METRICS, management),
+                new Route("/admin/slow", UserRole.READ, management));
     }
 
     private static Route get(String path, UserRole role, ApiHandler.Endpoint endpoint) {

@@ -3,7 +3,6 @@ package io.lightraft.server.http;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
-import io.lightraft.server.access.UserRole;
 import io.lightraft.tls.RefusedCertificates;
 import io.lightraft.tls.Tls;
 import io.lightraft.tomcat.DrainBodyValve;
@@ -11,8 +10,8 @@ import io.lightraft.tomcat.StayingProtocol;
 import io.lightraft.tomcat.TomcatPort;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.WebApplicationContext;
 
@@ -61,17 +60,7 @@ public final class HttpListener implements AutoCloseable {
             List<Route> sql,
             @Nullable Tls tls)
             throws IOException {
-        List<Route> routes = new ArrayList<>(sql);
-        // Health probes usually can't log in.
-        routes.add(new Route("/actuator/health/liveness", UserRole.ANYBODY, management));
-        routes.add(new Route("/actuator/health/readiness", UserRole.ANYBODY, management));
-        routes.add(new Route("/actuator*", UserRole.METRICS, management));
-        // The console needs these, so they are open to every user who may see anything.
-        routes.add(new Route("/admin/cluster", UserRole.METRICS, management));
-        routes.add(new Route("/admin/login", UserRole.METRICS, management));
-        routes.add(new Route("/admin/slow", UserRole.READ, management));
-        routes.add(new Route("/admin*", UserRole.ADMIN, management));
-        this.routes = List.copyOf(routes);
+        routes = Stream.concat(sql.stream(), HttpApi.managementRoutes(management).stream()).toList();
         front = new FrontServlet(nodeIndex, guard, new LoginGuard(login), routes);
         server = new TomcatPort(host, port, HEAP_BYTES_PER_CONNECTION, HttpListener::configure);
         if (tls != null) {
