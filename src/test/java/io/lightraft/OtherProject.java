@@ -110,11 +110,11 @@ public final class OtherProject {
         }
     }
 
-    /** Without the network: all that it needs beside what is tested was needed to build this project. */
+    /** Runs Maven. It may have to download: Boot's parent names other versions of SQLite and Tomcat than this build. */
     private void maven(String... goals) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 BASE.resolve("mvnw").toString(),
-                "-o",
+                "--no-snapshot-updates",
                 "-q",
                 "-f",
                 folder.resolve("pom.xml").toString(),
