@@ -27,18 +27,19 @@ class StoredNumbersTests {
         assertThat(encoded(Transition.JOINT_IMPLICIT, Kind.REMOVE)).containsExactly(1, 1);
         assertThat(encoded(Transition.JOINT_EXPLICIT, Kind.UPDATE)).containsExactly(2, 2);
         assertThat(encoded(Transition.AUTO, Kind.ADD_LEARNER)).containsExactly(0, 3);
-        assertThat(List.of(
-                        Setting.FOREIGN_KEYS,
-                        Setting.RECURSIVE_TRIGGERS,
-                        Setting.LEGACY_ALTER_TABLE,
-                        Setting.IGNORE_CHECK_CONSTRAINTS,
-                        Setting.CASE_SENSITIVE_LIKE,
-                        Setting.REVERSE_UNORDERED_SELECTS,
-                        Setting.WRITABLE_SCHEMA,
-                        Setting.DEFER_FOREIGN_KEYS,
-                        Setting.QUERY_ONLY))
-                .extracting(setting -> Settings.NONE.with(setting, true).bits())
-                .containsExactly(1, 2, 4, 8, 16, 32, 64, 128, 256);
+        assertThat(Setting.values())
+                .as("a new setting needs the steps in docs/formats.md, \"A new setting of sessions\"")
+                .extracting(setting -> setting.pragma() + " " + Settings.NONE.with(setting, true).bits())
+                .containsExactlyInAnyOrder(
+                        "foreign_keys 1",
+                        "recursive_triggers 2",
+                        "legacy_alter_table 4",
+                        "ignore_check_constraints 8",
+                        "case_sensitive_like 16",
+                        "reverse_unordered_selects 32",
+                        "writable_schema 64",
+                        "defer_foreign_keys 128",
+                        "query_only 256");
     }
 
     /** The bytes of the transition and of the only change. */

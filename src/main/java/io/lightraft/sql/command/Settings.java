@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
 public record Settings(int bits) {
 
     /**
-     * A setting, named after its SQLite pragma. The bits are part of the command format. A new setting must be refused
-     * until all nodes know it: see "A new kind of command" in {@code docs/formats.md}. Every setting is off by default
-     * and in older commands, so a pragma that SQLite has on by default must be stored inverted.
+     * A setting, named after its SQLite pragma. The bits are part of the command format. Every setting is off by
+     * default and in older commands. Before adding one, read "A new setting of sessions" in {@code docs/formats.md}.
      */
     public enum Setting {
         FOREIGN_KEYS(1),

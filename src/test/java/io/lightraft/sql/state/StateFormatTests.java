@@ -96,7 +96,6 @@ class StateFormatTests {
         now.put(
                 "conf-state",
                 InternalTables.text(new ConfState(List.of(1L, 2L), List.of(4L), List.of(3L), List.of(5L), true)));
-        now.put("settings", Arrays.toString(Setting.values()));
         try (SqliteStateMachine machine = open()) {
             now.putAll(tables(machine));
         }
