@@ -3,8 +3,7 @@ package io.lightraft.config;
 /**
  * The {@code [raft]} block. {@link io.lightraft.node.api.ReplicaConfig} turns its times into ticks.
  *
- * @param logEntries how many entries stay in the log for lagging followers; a follower that is further behind gets a
- *     snapshot
+ * @param logEntries how many entries stay in the log for lagging followers when it is compacted
  */
 public record RaftTimings(
         @Range int heartbeatIntervalMs,

@@ -4,8 +4,8 @@ package io.lightraft.node.snapshot;
  * How much of the applied log is kept, so that a lagging follower can catch up without a snapshot. The log is compacted
  * when it reaches 1.5 times this size.
  *
- * @param entries the most entries kept
- * @param bytes the most bytes of commands kept
+ * @param entries the entries that a compaction keeps
+ * @param bytes the bytes of commands that a compaction keeps, if these are fewer entries
  * @param pinnedEntries the most entries kept for a follower that catches up after a snapshot: minutes of full load
  * @param pinnedBytes the most bytes of commands kept for such a follower. One that needs more is slower than the
  *     writes, and would never catch up
