@@ -135,8 +135,13 @@ public final class HttpSnapshotSender implements SnapshotSender {
         }
     }
 
+    /** How long it takes to send this much at the highest pace that is allowed. */
+    static Duration leastTimeFor(long bytes) {
+        return Duration.ofSeconds(bytes).dividedBy(MAX_BYTES_PER_SECOND);
+    }
+
     private static void keepPace(long startNanos, long sentBytes) throws InterruptedIOException {
-        long dueNanos = startNanos + TimeUnit.SECONDS.toNanos(1) * sentBytes / MAX_BYTES_PER_SECOND;
+        long dueNanos = startNanos + leastTimeFor(sentBytes).toNanos();
         try {
             TimeUnit.NANOSECONDS.sleep(dueNanos - System.nanoTime());
         } catch (InterruptedException e) {
