@@ -46,6 +46,9 @@ class HostPortTests {
                 "a\0:1",
                 "0.0.0.0:1",
                 "[::]:1",
+                "[::0]:1",
+                "[0:0:0:0:0:0:0:0]:1",
+                "[::ffff:0.0.0.0]:1",
                 "http://a:1",
                 "a/b:1",
                 "-a:1",
@@ -63,5 +66,19 @@ class HostPortTests {
                 .isTrue();
         assertThat(HostPort.parse("a:1").isSameAs(HostPort.parse("a:2"))).isFalse();
         assertThat(HostPort.parse("a:1").isSameAs(HostPort.parse("b:1"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "[::1]:1, [0:0:0:0:0:0:0:1]:1",
+        "[::1]:1, [::0001]:1",
+        "[2001:db8::a]:1, [2001:0DB8:0::A]:1",
+        "127.0.0.1:1, [::ffff:127.0.0.1]:1"
+    })
+    void anAddressIsTheSameHoweverItIsWritten(String usual, String other) {
+        assertThat(HostPort.canonical(other)).isEqualTo(HostPort.canonical(usual));
+        assertThat(HostPort.parse(other).isSameAs(HostPort.parse(usual))).isTrue();
+        assertThat(HostPort.parse(other).isLoopback()).isEqualTo(HostPort.parse(usual).isLoopback());
+        assertThat(HostPort.parse(other).isSameAs(HostPort.parse("[::2]:1"))).isFalse();
     }
 }

@@ -3,6 +3,7 @@ package io.lightraft.node.api;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The host and port at which others can reach a listener.
@@ -58,22 +59,37 @@ public record HostPort(String host, int port) {
     }
 
     private static boolean isIpv6(String host) {
+        return host.matches("[0-9A-Fa-f:.]+(%\\w+)?") && parseIpv6(host) != null;
+    }
+
+    private static @Nullable InetAddress parseIpv6(String host) {
         try {
-            // Text with a colon is never looked up in DNS.
-            return host.matches("[0-9A-Fa-f:.]+(%\\w+)?") && InetAddress.getByName(host) != null;
+            // Text in brackets is never looked up in DNS.
+            return InetAddress.getByName("[" + host + "]");
         } catch (UnknownHostException e) {
-            return false;
+            return null;
         }
+    }
+
+    /** Returns one spelling for all that mean the same host, as far as the text shows. */
+    private static String canonicalHost(String host) {
+        InetAddress address = host.indexOf(':') < 0 ? null : parseIpv6(host);
+        if (address != null) {
+            return address.getHostAddress();
+        }
+        return host.equalsIgnoreCase("localhost") ? "127.0.0.1" : host.toLowerCase(Locale.ROOT);
     }
 
     /** Whether the host stands for all addresses of the machine. Nobody can connect to such an address. */
     public boolean isWildcard() {
-        return host.equals("0.0.0.0") || host.equals("::");
+        String canonical = canonicalHost(host);
+        return canonical.equals("0.0.0.0") || canonical.equals("0:0:0:0:0:0:0:0");
     }
 
     /** Whether the host is a loopback address, which only programs on the same machine can connect to. */
     public boolean isLoopback() {
-        return host.equalsIgnoreCase("localhost") || host.equals("::1") || host.matches("127(\\.\\d+){3}");
+        String canonical = canonicalHost(host);
+        return canonical.equals("0:0:0:0:0:0:0:1") || canonical.matches("127(\\.\\d+){3}");
     }
 
     /** Whether both addresses name the same socket, judging by their text alone. */
@@ -81,9 +97,14 @@ public record HostPort(String host, int port) {
         return canonical(toString()).equals(canonical(other.toString()));
     }
 
-    /** Normalizes {@code host:port} for comparing: lower case, and {@code 127.0.0.1} for {@code localhost}. */
+    /**
+     * Normalizes {@code host:port} for comparing: lower case, one spelling of an IPv6 address, and {@code 127.0.0.1}
+     * for {@code localhost}. Does no DNS lookup.
+     */
     public static String canonical(String address) {
-        return address.toLowerCase(Locale.ROOT).replaceFirst("^localhost:", "127.0.0.1:");
+        int colon = Math.max(0, address.lastIndexOf(':'));
+        String host = address.substring(0, colon).replaceFirst("^\\[(.*)]$", "$1");
+        return canonicalHost(host) + address.substring(colon).toLowerCase(Locale.ROOT);
     }
 
     @Override
