@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Members {
 
-    /** The nodes of {@code lightraft.toml}, and those that were removed since the start. */
+    /** The nodes of {@code lightraft.toml}. */
     private final Map<Long, Member> inFile = new TreeMap<>();
+
+    /** The nodes that were removed since the start, and that {@code lightraft.toml} does not have. */
+    private final Map<Long, Member> removed = new TreeMap<>();
 
     private final Map<Long, Member> current = new TreeMap<>();
 
@@ -54,19 +57,20 @@ public final class Members {
         return current.keySet().equals(alone) && inFile.keySet().equals(alone);
     }
 
-    /** Returns the node from the state, or else from {@code lightraft.toml}; null if neither has it. */
+    /** Returns the node from the state, or else {@link #inFileOrRemoved}. */
     @Nullable
     Member find(long raftId) {
         Member member = current.get(raftId);
-        return member != null ? member : inFile.get(raftId);
+        return member != null ? member : inFileOrRemoved(raftId);
     }
 
     /**
      * Returns the node as {@code lightraft.toml} has it, or as it was when it was removed; null if neither is known.
      */
     @Nullable
-    Member inFile(long raftId) {
-        return inFile.get(raftId);
+    Member inFileOrRemoved(long raftId) {
+        Member member = inFile.get(raftId);
+        return member != null ? member : removed.get(raftId);
     }
 
     /** Describes how {@code lightraft.toml} and the state differ. Empty when they agree. */
@@ -139,7 +143,9 @@ public final class Members {
                 current.remove(member.raftId());
                 // Keep the streams to a removed node. It must learn of its removal, and may lead until another node
                 // does.
-                inFile.putIfAbsent(member.raftId(), member.stayingLearner(false));
+                if (!inFile.containsKey(member.raftId())) {
+                    removed.put(member.raftId(), member.stayingLearner(false));
+                }
             }
         }
     }
@@ -163,9 +169,9 @@ public final class Members {
     }
 
     /**
-     * Returns the rpc addresses of all nodes to keep streams to, by raft id. These are the members, and the nodes in
-     * {@code lightraft.toml}, as they may join. A member's address is never used for another node. A node that started
-     * the cluster alone may have no address in the state.
+     * Returns the rpc addresses of all nodes to keep streams to, by raft id. These are the members, the nodes in
+     * {@code lightraft.toml}, as they may join, and the removed ones. A member's address is never used for another
+     * node. A node that started the cluster alone may have no address in the state.
      */
     Map<Long, String> peers() {
         Map<Long, String> peers = new TreeMap<>();
@@ -174,6 +180,7 @@ public final class Members {
             peers.put(id, (elsewhere ? inFile.getOrDefault(id, member) : member).rpcAddress());
         });
         inFile.values().forEach(member -> addUnlessTaken(peers, member));
+        removed.values().forEach(member -> addUnlessTaken(peers, member));
         peers.values().removeIf(String::isEmpty);
         return peers;
     }

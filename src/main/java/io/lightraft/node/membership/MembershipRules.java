@@ -63,7 +63,7 @@ final class MembershipRules {
         List<Member> addresses = new ArrayList<>();
         for (NodeAddresses place : request.add()) {
             boolean moves = now.members().contains(place.raftId());
-            addresses.add(moves ? moved(place) : place.completedBy(members.inFile(place.raftId())));
+            addresses.add(moves ? moved(place) : place.completedBy(members.inFileOrRemoved(place.raftId())));
             changes.add(new Change(moves ? Kind.UPDATE : Kind.ADD_LEARNER, place.raftId()));
         }
         for (int node : request.promote()) {

@@ -108,10 +108,21 @@ class MembersTests {
     }
 
     @Test
+    void aRemovedNodeIsNotSaidToBeInTheFile() {
+        Members restarted = new Members(List.of(at(0, "same")), List.of(at(0, "same"), at(3, "state")));
+        restarted.changed(change(Kind.REMOVE, at(3, "")), voters(1L));
+        assertThat(restarted.differences()).isEmpty();
+
+        restarted.changed(change(Kind.ADD_LEARNER, at(3, "new")), voters(1L, 4L));
+        assertThat(restarted.differences()).isEqualTo("node 3 is a member and not in the file");
+        assertThat(restarted.describeAddressMismatch(4)).isNull();
+    }
+
+    @Test
     void aLearnerThatIsTakenInAgainMayBecomeAVoter() {
         members.changed(change(Kind.ADD_LEARNER, at(7, "new").stayingLearner(true)), voters(1L, 2L, 8L));
         members.changed(change(Kind.REMOVE, at(7, "")), voters(1L, 2L));
-        assertThat(members.inFile(8)).isEqualTo(at(7, "new"));
+        assertThat(members.inFileOrRemoved(8)).isEqualTo(at(7, "new"));
     }
 
     @Test
