@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +35,6 @@ public final class AttemptFiles implements AttemptStore {
     private final SnapshotFiles files;
     private final Path attempt;
     private final long endAtBoot;
-    private @Nullable FileChannel attempts;
 
     /**
      * Opens the files, and records the end of the log if the machine was rebooted.
@@ -98,12 +96,7 @@ public final class AttemptFiles implements AttemptStore {
 
     @Override
     public void save(Attempt last) {
-        try {
-            FileChannel channel = attempts;
-            if (channel == null) {
-                channel = FileChannel.open(attempt, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                attempts = channel;
-            }
+        try (FileChannel channel = FileChannel.open(attempt, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             // The line has a fixed length, so it overwrites the previous one completely.
             String line = String.format(Locale.ROOT, "%s %019d %d%n", FORMAT, last.index(), last.count());
             channel.write(ByteBuffer.wrap(line.getBytes(StandardCharsets.US_ASCII)), 0);

@@ -115,6 +115,16 @@ class EntryAttemptsTests {
         }
     }
 
+    /** Nothing closes the attempts when a node within an application stops. */
+    @Test
+    void noFileIsKeptOpenBetweenAttempts() throws IOException {
+        EntryAttempts attempts = start(10, "boot");
+        attempts.begin(17);
+        Files.delete(directory.resolve("attempt"));
+        attempts.begin(18);
+        assertThat(directory.resolve("attempt")).hasContent("1 0000000000000000018 1");
+    }
+
     @Test
     void theFilesAreWhatTheyWereAndNewerOnesAreRefused() throws IOException {
         EntryAttempts attempts = start(10, "boot");
