@@ -18,6 +18,7 @@ import io.lightraft.raft.confchange.ConfChange;
 import io.lightraft.raft.confchange.ConfChange.Change;
 import io.lightraft.raft.confchange.ConfChange.Kind;
 import io.lightraft.raft.confchange.ConfChange.Transition;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What stands in the entries of the log before a command, in changes of the members, and in the snapshots' marker. */
 class EntryFormatTests {
@@ -86,5 +89,13 @@ class EntryFormatTests {
         assertThatThrownBy(() -> SnapshotFiles.open(directory))
                 .hasMessage("the file " + directory.resolve("installing") + " has format version 2, which is not known"
                         + " to this release (it knows 1); start a newer release");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1", "1 20", "1 20 3 4", "1 20 x", "1 99999999999999999999 3", "x 20 3", "\0\0\0", "\u00ff"})
+    void aDamagedFileIsNotBlamedOnTheRelease(String content) throws Exception {
+        Files.writeString(directory.resolve("installing"), content, StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> SnapshotFiles.open(directory))
+                .hasMessageStartingWith("the file " + directory.resolve("installing") + " is damaged");
     }
 }

@@ -48,7 +48,7 @@ public final class AttemptFiles implements AttemptStore {
     AttemptFiles(SnapshotFiles files, long logEnd, String boot) {
         this.files = files;
         attempt = files.directory().resolve(SnapshotFiles.ATTEMPT);
-        String[] known = words(SnapshotFiles.MACHINE, 3);
+        String[] known = words(SnapshotFiles.MACHINE, 1, 1);
         endAtBoot = known.length > 0 && known[1].equals(boot) ? Long.parseLong(known[2]) : begin(boot, logEnd);
     }
 
@@ -108,7 +108,7 @@ public final class AttemptFiles implements AttemptStore {
 
     @Override
     public long givenUp() {
-        String[] words = words(SnapshotFiles.GIVEN_UP, 2);
+        String[] words = words(SnapshotFiles.GIVEN_UP, 0, 1);
         return words.length == 0 ? 0 : Long.parseLong(words[1]);
     }
 
@@ -131,9 +131,9 @@ public final class AttemptFiles implements AttemptStore {
     }
 
     /** Returns the words of a file, or an empty array if there is no such file. */
-    private String[] words(String name, int count) {
+    private String[] words(String name, int texts, int numbers) {
         try {
-            return Files.exists(files.directory().resolve(name)) ? files.words(name, count) : new String[0];
+            return Files.exists(files.directory().resolve(name)) ? files.words(name, texts, numbers) : new String[0];
         } catch (IOException e) {
             throw new UncheckedIOException("can't read " + files.directory().resolve(name), e);
         }

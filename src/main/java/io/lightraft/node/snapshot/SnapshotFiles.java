@@ -3,6 +3,7 @@ package io.lightraft.node.snapshot;
 import io.lightraft.raft.api.SnapshotMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -135,7 +136,7 @@ public final class SnapshotFiles implements SnapshotStore {
     public long leastIndexToVote() {
         Path file = directory.resolve(MIN_INDEX_TO_VOTE);
         try {
-            return Files.exists(file) ? Long.parseLong(words(MIN_INDEX_TO_VOTE, 2)[1]) : 0;
+            return Files.exists(file) ? Long.parseLong(words(MIN_INDEX_TO_VOTE, 0, 1)[1]) : 0;
         } catch (IOException e) {
             throw new UncheckedIOException("can't read " + file, e);
         }
@@ -169,19 +170,31 @@ public final class SnapshotFiles implements SnapshotStore {
         if (!Files.exists(marker)) {
             return Optional.empty();
         }
-        String[] words = words(MARKER, 3);
+        String[] words = words(MARKER, 0, 2);
         return Optional.of(new Marker(Long.parseLong(words[1]), Long.parseLong(words[2])));
     }
 
-    /** The words of a file that {@link #write} has made. */
-    public String[] words(String name, int count) throws IOException {
+    /**
+     * Returns the words of a file that {@link #write} has made: the version of its format, then {@code texts} words of
+     * any kind, then {@code numbers} that fit a long.
+     */
+    public String[] words(String name, int texts, int numbers) throws IOException {
         Path file = directory.resolve(name);
-        String[] words = Files.readString(file).strip().split(" ");
-        if (words.length != count || !words[0].equals(FORMAT)) {
+        String[] words = Files.readString(file, StandardCharsets.ISO_8859_1).strip().split(" ");
+        if (words[0].matches("[1-9][0-9]*") && !words[0].equals(FORMAT)) {
             throw new IOException("the file " + file + " has format version " + words[0]
                     + ", which is not known to this release (it knows " + FORMAT + "); start a newer release");
         }
+        if (!words[0].equals(FORMAT)
+                || words.length != 1 + texts + numbers
+                || !Stream.of(words).skip(1L + texts).allMatch(SnapshotFiles::isLong)) {
+            throw new IOException("the file " + file + " is damaged: it does not hold what a node writes there");
+        }
         return words;
+    }
+
+    private static boolean isLong(String word) {
+        return word.matches("-?[0-9]+") && new BigInteger(word).bitLength() < Long.SIZE;
     }
 
     @Override
