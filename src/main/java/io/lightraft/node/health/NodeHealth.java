@@ -35,8 +35,8 @@ public final class NodeHealth {
      */
     private long missingAnswers;
 
-    private int silentTicks;
-    private int dispensableTicks;
+    private long silentTicks;
+    private long dispensableTicks;
     private boolean stalled;
     private boolean mustNotLead;
     private @Nullable String diskShortage;
@@ -45,7 +45,7 @@ public final class NodeHealth {
     /** Describes the entry that can't be applied here; null if there is none. */
     private @Nullable String standstill;
 
-    private int standstillTicks;
+    private long standstillTicks;
 
     /**
      * Creates the health check of one node.

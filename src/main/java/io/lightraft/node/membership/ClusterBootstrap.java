@@ -118,7 +118,7 @@ public final class ClusterBootstrap {
     private long leastIndexToVote;
     private int ticks;
     /** How long this node has known of an existing cluster without being admitted. */
-    private int ticksBesideCluster;
+    private long ticksBesideCluster;
 
     private @Nullable String lastSituation;
 

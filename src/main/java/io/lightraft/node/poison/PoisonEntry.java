@@ -109,7 +109,7 @@ public final class PoisonEntry {
     private @Nullable Set<Long> missingThen;
     private int ticksToTell;
     private int ticksToRetry;
-    private int leaderlessTicks;
+    private long leaderlessTicks;
     private long loggedIndex;
     private volatile @Nullable String standstill;
 

@@ -1,0 +1,47 @@
+package io.lightraft.node.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.node.SimulatedLog;
+import io.lightraft.node.api.ReplicaConfig;
+import io.lightraft.raft.Raft;
+import io.lightraft.raft.api.ConfState;
+import io.lightraft.raft.api.HardState;
+import io.lightraft.raft.api.Message;
+import io.lightraft.raft.api.RaftConfig;
+import io.lightraft.raft.api.RaftListener;
+import io.lightraft.raft.api.Snapshot;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A tick takes a day here. */
+class NodeHealthTests {
+
+    private static final int DAY_MILLIS = (int) Duration.ofDays(1).toMillis();
+
+    private final NodeHealth health = new NodeHealth(
+            new Raft(RaftConfig.production(1, 10, 1, 0, ConfState.EMPTY, 1), new SimulatedLog(), RaftListener.NONE),
+            new ReplicaConfig(0, List.of(), DAY_MILLIS, 1, 10, 1000),
+            () -> null);
+
+    @Test
+    void aStandstillOfWeeksIsStillALongOne() {
+        health.standsStill("entry 7 can't be applied");
+        for (int day = 1; day <= 60; day++) {
+            health.tick();
+            assertThat(health.standsStillForLong()).as("on day %d", day).isTrue();
+        }
+    }
+
+    @Test
+    void aDiskThatHangsForWeeksIsReportedWithTheRightTime() {
+        Message answer = new Message.StorageAppendResponse(Message.APPEND_THREAD, 1, 1, 1, 1, Snapshot.EMPTY);
+        health.handedOut(new Message.StorageAppend(
+                1, Message.APPEND_THREAD, 1, HardState.EMPTY, List.of(), Snapshot.EMPTY, List.of(answer)));
+        for (int day = 1; day <= 30; day++) {
+            health.tick();
+        }
+        assertThat(health.impediment()).isEqualTo("the disk has not answered for 2592000000 ms");
+    }
+}
