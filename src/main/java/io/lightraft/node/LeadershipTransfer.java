@@ -1,6 +1,7 @@
 package io.lightraft.node;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.RaftIds;
@@ -19,7 +20,7 @@ final class LeadershipTransfer {
 
     private long target;
     private @Nullable CompletableFuture<Void> future;
-    private long deadlineMillis;
+    private LoopDeadline deadline = LoopDeadline.NEVER;
 
     LeadershipTransfer(Raft raft, LongPredicate connected) {
         this.raft = raft;
@@ -32,7 +33,7 @@ final class LeadershipTransfer {
      * @param to the successor's raft id, or 0 for the most up-to-date voter
      * @param answer completes when this node knows {@code to} as its leader, or at once if {@code to} leads already
      */
-    void begin(long to, CompletableFuture<Void> answer, long newDeadlineMillis) {
+    void begin(long to, CompletableFuture<Void> answer, LoopDeadline newDeadline) {
         if (raft.role() != Role.LEADER) {
             answer.completeExceptionally(new ReplicaException.NoLeader("this node does not lead. Ask the leader."));
             return;
@@ -52,7 +53,7 @@ final class LeadershipTransfer {
         } else {
             target = successor;
             future = answer;
-            deadlineMillis = newDeadlineMillis;
+            deadline = newDeadline;
             raft.transferLeadership(successor);
         }
     }
@@ -83,7 +84,7 @@ final class LeadershipTransfer {
             waiting.completeExceptionally(new ReplicaException.Busy("node " + RaftIds.node(target)
                     + " did not take over within an election timeout; its GET /actuator/raft may tell an impediment."
                     + " Node " + RaftIds.node(raft.id()) + " goes on leading."));
-        } else if (nowMillis >= deadlineMillis) {
+        } else if (deadline.hasPassedAt(nowMillis)) {
             waiting.completeExceptionally(new ReplicaException.OutcomeUnknown(
                     "no new leader was known in time. See " + HowTo.SEE_MEMBERS + " before you ask again."));
         } else {

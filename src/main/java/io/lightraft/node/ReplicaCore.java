@@ -1,5 +1,6 @@
 package io.lightraft.node;
 
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaException;
@@ -159,7 +160,7 @@ public final class ReplicaCore<R> {
                 incarnation, 2 * config.heartbeatTicks(), applied.index(), raft::readIndex, view::whyNoAnswer);
         this.readiness = new Readiness(
                 (long) config.electionTimeoutTicks() * config.tickMillis(),
-                proof -> reads.await(proof, LinearizableReads.NO_DEADLINE));
+                proof -> reads.await(proof, LoopDeadline.NEVER));
         this.clocks = new ClockSkewDetector(wallClockMillis, contacts, effects);
         this.failover = new LeaderFailover(raft, contacts, config.heartbeatTicks());
         int addressTicks = ADDRESS_ELECTION_TIMEOUTS * config.electionTimeoutTicks();
@@ -174,8 +175,8 @@ public final class ReplicaCore<R> {
     }
 
     /** Returns the deadline of a request that starts now. */
-    long deadline(Duration timeout) {
-        return nowMillis + timeout.toMillis();
+    LoopDeadline deadline(Duration timeout) {
+        return LoopDeadline.after(nowMillis, timeout.toMillis());
     }
 
     /**
@@ -190,9 +191,9 @@ public final class ReplicaCore<R> {
     }
 
     /** Completes the future with the applied index, as soon as a local read is linearizable. */
-    void readIndex(CompletableFuture<Long> future, long deadlineMillis) {
+    void readIndex(CompletableFuture<Long> future, LoopDeadline deadline) {
         if (!refuses(future)) {
-            reads.await(future, deadlineMillis);
+            reads.await(future, deadline);
         }
     }
 

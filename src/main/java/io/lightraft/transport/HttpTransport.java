@@ -205,10 +205,10 @@ public final class HttpTransport implements Transport {
             links = Map.of();
         }
         last.values().forEach(PeerLink::close);
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_TIMEOUT_MILLIS);
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_TIMEOUT_MILLIS);
         try {
             for (PeerLink link : last.values()) {
-                link.join(deadline);
+                link.join(Duration.ofNanos(deadlineNanos - System.nanoTime()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -43,8 +43,8 @@ enum PlantedBug {
             "raft/role/ReadIndexRounds.java", "if (!state.log.matches(committed, state.term()))", "if (committed < 0)"),
     A_READ_JOINS_A_ROUND_THAT_IS_UNDER_WAY(
             "node/read/LinearizableReads.java",
-            "waiting.add(new Waiter(future, deadlineMillis));",
-            "(round == null ? waiting : round.readers).add(new Waiter(future, deadlineMillis));"),
+            "waiting.add(new Waiter(future, deadline));",
+            "(round == null ? waiting : round.readers).add(new Waiter(future, deadline));"),
     A_READ_DOES_NOT_WAIT_UNTIL_ITS_INDEX_IS_APPLIED(
             "node/read/LinearizableReads.java", "waiter.index = index;", "waiter.index = 0;"),
     A_PROPOSAL_IS_APPENDED_EACH_TIME_IT_ARRIVES(

@@ -3,6 +3,7 @@ package io.lightraft.node.health;
 import io.lightraft.advice.HowTo;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.ContentHashes.OfNode;
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.raft.api.ConfState;
@@ -52,7 +53,7 @@ public final class DivergenceDetector {
     private record Report(String hash, String engine) {}
 
     /** An operator's request that waits for the content hashes. */
-    private record PendingComparison(CompletableFuture<ContentHashes> future, long deadlineMillis) {}
+    private record PendingComparison(CompletableFuture<ContentHashes> future, LoopDeadline deadline) {}
 
     /** The hashes of one subject, by the raft id of the node that sent them. */
     private final class Comparison {
@@ -163,14 +164,14 @@ public final class DivergenceDetector {
      * Completes the future when all members have sent their content hash, or at the deadline with the hashes received
      * so far.
      */
-    public void awaitContent(long index, CompletableFuture<ContentHashes> future, long deadlineMillis) {
-        waiting.put(index, new PendingComparison(future, deadlineMillis));
+    public void awaitContent(long index, CompletableFuture<ContentHashes> future, LoopDeadline deadline) {
+        waiting.put(index, new PendingComparison(future, deadline));
         completeIfAllAnswered(index);
     }
 
     public void expire(long nowMillis) {
         waiting.entrySet().removeIf(entry -> {
-            boolean late = entry.getValue().deadlineMillis() <= nowMillis;
+            boolean late = entry.getValue().deadline().hasPassedAt(nowMillis);
             if (late) {
                 judge(new Subject(true, entry.getKey()), true);
                 entry.getValue().future().complete(result(entry.getKey()));

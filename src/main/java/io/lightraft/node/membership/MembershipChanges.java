@@ -1,6 +1,7 @@
 package io.lightraft.node.membership;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.Raft;
@@ -42,7 +43,7 @@ public final class MembershipChanges {
 
         private final MemberRequest members;
         private final CompletableFuture<Void> future;
-        private final long deadlineMillis;
+        private final LoopDeadline deadline;
         private final @Nullable MemberReplacement replacement;
 
         /** The entry that completes the request; 0 until it is appended. */
@@ -53,11 +54,11 @@ public final class MembershipChanges {
         PendingRequest(
                 MemberRequest members,
                 CompletableFuture<Void> future,
-                long deadlineMillis,
+                LoopDeadline deadline,
                 @Nullable MemberReplacement replacement) {
             this.members = members;
             this.future = future;
-            this.deadlineMillis = deadlineMillis;
+            this.deadline = deadline;
             this.replacement = replacement;
         }
     }
@@ -82,12 +83,12 @@ public final class MembershipChanges {
      *     being carried out or if too few voters would be reachable, {@link ReplicaException.NoLeader} when this node
      *     does not lead, and {@link ReplicaException.OutcomeUnknown} when it was begun and not completed
      */
-    public void propose(MemberRequest request, CompletableFuture<Void> future, long deadlineMillis) {
+    public void propose(MemberRequest request, CompletableFuture<Void> future, LoopDeadline deadline) {
         try {
             refuseIfBusy();
             MemberReplacement replacement =
                     request.isReplacement() ? new MemberReplacement(raft, rules, request) : null;
-            pending = new PendingRequest(request, future, deadlineMillis, replacement);
+            pending = new PendingRequest(request, future, deadline, replacement);
             proceed(pending);
         } catch (ReplicaException refusal) {
             future.completeExceptionally(refusal);
@@ -194,7 +195,7 @@ public final class MembershipChanges {
             }
         } else if (raft.role() != Role.LEADER) {
             fail(request, "the leader changed", ReplicaException.NoLeader::new);
-        } else if (nowMillis >= request.deadlineMillis) {
+        } else if (request.deadline.hasPassedAt(nowMillis)) {
             fail(request, whyLate(request), ReplicaException.Busy::new);
         } else {
             proceed(request);

@@ -1,5 +1,6 @@
 package io.lightraft.node.proposal;
 
+import io.lightraft.node.api.LoopDeadline;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -18,7 +19,7 @@ final class PendingProposal<R> {
     final boolean repeatable;
 
     final CompletableFuture<R> future;
-    final long deadlineMillis;
+    final LoopDeadline deadline;
 
     /** Whether the leader of the current term has replied to this proposal. */
     boolean answered;
@@ -26,11 +27,11 @@ final class PendingProposal<R> {
     /** Whether its fate is known. A resolved proposal is kept only until the leader has replied. */
     boolean resolved;
 
-    public PendingProposal(byte[] command, boolean repeatable, CompletableFuture<R> future, long deadlineMillis) {
+    public PendingProposal(byte[] command, boolean repeatable, CompletableFuture<R> future, LoopDeadline deadline) {
         this.command = command;
         this.repeatable = repeatable;
         this.future = future;
-        this.deadlineMillis = deadlineMillis;
+        this.deadline = deadline;
     }
 
     /** Whether it may have been applied under an earlier number. Then a refusal does not mean that it was not done. */
@@ -38,7 +39,7 @@ final class PendingProposal<R> {
 
     /** Returns a copy to propose under a new number, while this one may still wait for the leader's reply. */
     PendingProposal<R> again() {
-        PendingProposal<R> again = new PendingProposal<>(command, repeatable, future, deadlineMillis);
+        PendingProposal<R> again = new PendingProposal<>(command, repeatable, future, deadline);
         again.mayBeDone = true;
         return again;
     }

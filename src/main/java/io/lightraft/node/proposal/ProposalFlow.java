@@ -1,5 +1,6 @@
 package io.lightraft.node.proposal;
 
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.raft.Raft;
@@ -61,12 +62,13 @@ public final class ProposalFlow<R> {
      * @param repeatable whether applying the command a second time does nothing and returns the first result
      */
     public void propose(byte[] command, boolean repeatable, CompletableFuture<R> future, long timeoutMillis) {
-        origin.propose(new PendingProposal<>(command, repeatable, future, nowMillis + timeoutMillis));
+        origin.propose(new PendingProposal<>(command, repeatable, future, LoopDeadline.after(nowMillis, timeoutMillis)));
     }
 
     public void lockWrites(CompletableFuture<WriteLock<R>> granted, long timeoutMillis, QueuedWriteLock.Loop<R> loop) {
         if (raft.role() == Role.LEADER) {
-            queue.request(new QueuedWriteLock<>(raft.term(), nowMillis + timeoutMillis, granted, loop, lockedAppends));
+            LoopDeadline deadline = LoopDeadline.after(nowMillis, timeoutMillis);
+            queue.request(new QueuedWriteLock<>(raft.term(), deadline, granted, loop, lockedAppends));
         } else {
             granted.completeExceptionally(
                     new ReplicaException.NoLeader("this node does not lead. Nothing was done; ask the leader."));
@@ -102,15 +104,15 @@ public final class ProposalFlow<R> {
     }
 
     public void flush() {
-        origin.flush();
+        origin.flush(nowMillis);
     }
 
     public void resend() {
-        origin.resend();
+        origin.resend(nowMillis);
     }
 
     public void resendIfStuck() {
-        origin.resendIfStuck();
+        origin.resendIfStuck(nowMillis);
     }
 
     public void expire() {
@@ -138,17 +140,12 @@ public final class ProposalFlow<R> {
         origin.stop(reason);
     }
 
-    /**
-     * Sends proposals to the leader, which may be this node.
-     *
-     * @param frame holds deadlines, which are converted to timeouts here
-     */
+    /** Sends proposals to the leader, which may be this node. */
     private void send(long leader, Frame.Proposals frame) {
-        Frame.Proposals asked = frame.asOf(nowMillis);
         if (leader == raft.id()) {
-            received(leader, asked);
+            received(leader, frame);
         } else {
-            sender.send(leader, asked);
+            sender.send(leader, frame);
         }
     }
 

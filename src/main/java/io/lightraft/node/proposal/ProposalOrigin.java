@@ -1,6 +1,7 @@
 package io.lightraft.node.proposal;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.raft.api.RaftIds;
@@ -56,7 +57,7 @@ public final class ProposalOrigin<R> {
     private int stuckCalls;
 
     /** A lower bound on the deadlines of all open proposals. */
-    private long earliestDeadlineMillis = Long.MAX_VALUE;
+    private LoopDeadline earliestDeadline = LoopDeadline.NEVER;
 
     /**
      * Creates the origin for one incarnation.
@@ -91,7 +92,7 @@ public final class ProposalOrigin<R> {
         pendingCount++;
         pendingBytes += pending.command.length;
         waiting.add(pending);
-        earliestDeadlineMillis = Math.min(earliestDeadlineMillis, pending.deadlineMillis);
+        earliestDeadline = earliestDeadline.min(pending.deadline);
     }
 
     /** Sets the current term and its leader; 0 when the leader is unknown. */
@@ -104,7 +105,7 @@ public final class ProposalOrigin<R> {
     }
 
     /** Numbers the waiting proposals in the leader's term, and sends them. */
-    void flush() {
+    void flush(long nowMillis) {
         if (leaderId == 0 || transferring) {
             return;
         }
@@ -119,16 +120,16 @@ public final class ProposalOrigin<R> {
         while (!waiting.isEmpty()) {
             window.add(waiting.poll());
         }
-        send(window);
+        send(window, nowMillis);
     }
 
     /** Resends the proposals that the leader has not answered, such as after a reconnect. */
-    void resend() {
+    void resend(long nowMillis) {
         transferring = false;
         ProposalWindow<R> window = windows.get(leaderTerm);
         if (leaderId != 0 && window != null) {
             window.rewind();
-            send(window);
+            send(window, nowMillis);
         }
     }
 
@@ -136,7 +137,7 @@ public final class ProposalOrigin<R> {
      * Resends the unanswered proposals if the leader has answered none since the last call. It then backs off
      * exponentially, since a leader that is merely slow has them all in its queue. Call it every few ticks.
      */
-    void resendIfStuck() {
+    void resendIfStuck(long nowMillis) {
         transferring = false;
         ProposalWindow<R> window = windows.get(leaderTerm);
         long lowest = leaderId == 0 || window == null || window.isAnswered() ? 0 : window.lowestUnanswered();
@@ -149,7 +150,7 @@ public final class ProposalOrigin<R> {
         stuckCalls++;
         boolean powerOfTwo = Integer.bitCount(stuckCalls) == 1;
         if (powerOfTwo || stuckCalls % MAX_STUCK_CALLS == 0) {
-            resend();
+            resend(nowMillis);
         }
     }
 
@@ -243,10 +244,10 @@ public final class ProposalOrigin<R> {
     }
 
     void expire(long nowMillis) {
-        if (nowMillis < earliestDeadlineMillis) {
+        if (!earliestDeadline.hasPassedAt(nowMillis)) {
             return;
         }
-        earliestDeadlineMillis = Long.MAX_VALUE;
+        earliestDeadline = LoopDeadline.NEVER;
         Iterator<PendingProposal<R>> iterator = waiting.iterator();
         while (iterator.hasNext()) {
             PendingProposal<R> pending = iterator.next();
@@ -291,9 +292,9 @@ public final class ProposalOrigin<R> {
     }
 
     private boolean isExpired(PendingProposal<R> pending, long nowMillis) {
-        boolean expired = pending.deadlineMillis <= nowMillis;
+        boolean expired = pending.deadline.hasPassedAt(nowMillis);
         if (!expired) {
-            earliestDeadlineMillis = Math.min(earliestDeadlineMillis, pending.deadlineMillis);
+            earliestDeadline = earliestDeadline.min(pending.deadline);
         }
         return expired;
     }
@@ -352,12 +353,12 @@ public final class ProposalOrigin<R> {
      * Sends as much as the window allows. It loops, because a leader on this node replies at once, which frees the
      * window.
      */
-    private void send(ProposalWindow<R> window) {
-        List<Frame.Proposals> frames = window.takeUnsent();
+    private void send(ProposalWindow<R> window, long nowMillis) {
+        List<Frame.Proposals> frames = window.takeUnsent(nowMillis);
         while (!frames.isEmpty()) {
             long to = leaderId;
             frames.forEach(frame -> sendTo.accept(to, frame));
-            frames = transferring ? List.of() : window.takeUnsent();
+            frames = transferring ? List.of() : window.takeUnsent(nowMillis);
         }
     }
 }

@@ -112,15 +112,15 @@ final class ProposalWindow<R> {
 
     /**
      * Returns frames with the unsent proposals, in order, up to the limit on bytes in flight. The caller must send
-     * them. The frames hold deadlines instead of timeouts: a deadline is a timeout counted from time zero.
+     * them.
      */
-    List<Frame.Proposals> takeUnsent() {
+    List<Frame.Proposals> takeUnsent(long nowMillis) {
         if (nextToSend == nextNumber) {
             return List.of();
         }
         List<Frame.Proposals> frames = new ArrayList<>();
         List<byte[]> run = new ArrayList<>();
-        List<Long> deadlines = new ArrayList<>();
+        List<Long> timeoutMillis = new ArrayList<>();
         long runFirst = 0;
         long runBytes = 0;
         for (Map.Entry<Long, PendingProposal<R>> entry :
@@ -136,28 +136,28 @@ final class ProposalWindow<R> {
             }
             boolean gap = number != runFirst + run.size();
             if (!run.isEmpty() && (gap || runBytes + bytes > MAX_FRAME_BYTES)) {
-                frames.add(frame(runFirst, deadlines, run));
+                frames.add(frame(runFirst, timeoutMillis, run));
                 run = new ArrayList<>();
-                deadlines = new ArrayList<>();
+                timeoutMillis = new ArrayList<>();
                 runBytes = 0;
             }
             if (run.isEmpty()) {
                 runFirst = number;
             }
             run.add(pending.command);
-            deadlines.add(pending.deadlineMillis);
+            timeoutMillis.add(pending.deadline.remainingMillisAt(nowMillis));
             runBytes += bytes;
             underWayBytes += bytes;
             nextToSend = number + 1;
         }
         if (!run.isEmpty()) {
-            frames.add(frame(runFirst, deadlines, run));
+            frames.add(frame(runFirst, timeoutMillis, run));
         }
         return frames;
     }
 
-    private Frame.Proposals frame(long first, List<Long> deadlines, List<byte[]> commands) {
-        return new Frame.Proposals(incarnation, term, first, lowestUnanswered - 1, deadlines, commands);
+    private Frame.Proposals frame(long first, List<Long> timeoutMillis, List<byte[]> commands) {
+        return new Frame.Proposals(incarnation, term, first, lowestUnanswered - 1, timeoutMillis, commands);
     }
 
     private void findLowestUnanswered() {

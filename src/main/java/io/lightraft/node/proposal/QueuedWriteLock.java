@@ -1,5 +1,6 @@
 package io.lightraft.node.proposal;
 
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.WriteLock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -22,7 +23,7 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
         void release(QueuedWriteLock<R> lock);
     }
 
-    final long deadlineMillis;
+    final LoopDeadline deadline;
     private final long term;
     private final CompletableFuture<WriteLock<R>> granted;
     private final Loop<R> loop;
@@ -35,12 +36,12 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
      * Creates a request for the lock.
      *
      * @param term the term of the leader that is asked for the lock
-     * @param deadlineMillis the time by which the lock must be granted
+     * @param deadline the time by which the lock must be granted
      */
     QueuedWriteLock(
-            long term, long deadlineMillis, CompletableFuture<WriteLock<R>> granted, Loop<R> loop, Owner<R> owner) {
+            long term, LoopDeadline deadline, CompletableFuture<WriteLock<R>> granted, Loop<R> loop, Owner<R> owner) {
         this.term = term;
-        this.deadlineMillis = deadlineMillis;
+        this.deadline = deadline;
         this.granted = granted;
         this.loop = loop;
         this.owner = owner;

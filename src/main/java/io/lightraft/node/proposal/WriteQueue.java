@@ -1,5 +1,6 @@
 package io.lightraft.node.proposal;
 
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.transport.frame.Frame;
 import io.lightraft.transport.frame.Frame.ProposalReply;
@@ -39,7 +40,7 @@ final class WriteQueue<R> {
      *
      * @param commands the frame's commands; a refused one is replaced by an empty array
      */
-    private record ParkedProposals<R>(long from, Frame.Proposals frame, List<byte[]> commands, long[] deadlines)
+    private record ParkedProposals<R>(long from, Frame.Proposals frame, List<byte[]> commands, LoopDeadline[] deadlines)
             implements Waiter<R> {}
 
     private record LockRequest<R>(QueuedWriteLock<R> lock) implements Waiter<R> {}
@@ -109,7 +110,7 @@ final class WriteQueue<R> {
         for (Waiter<R> one : queue) {
             waiting += one instanceof ParkedProposals<R> parked
                     ? (int) Arrays.stream(parked.deadlines())
-                            .filter(deadline -> deadline != Long.MAX_VALUE)
+                            .filter(deadline -> !deadline.isNever())
                             .count()
                     : 1;
         }
@@ -154,13 +155,13 @@ final class WriteQueue<R> {
             return;
         }
         for (Waiter<R> waiting : List.copyOf(queue)) {
-            if (waiting instanceof LockRequest<R> late && late.lock().deadlineMillis <= nowMillis) {
+            if (waiting instanceof LockRequest<R> late && late.lock().deadline.hasPassedAt(nowMillis)) {
                 queue.remove(waiting);
                 refuse(late.lock());
             } else if (waiting instanceof ParkedProposals<R> parked) {
                 for (int i = 0; i < parked.deadlines().length; i++) {
-                    if (parked.deadlines()[i] <= nowMillis) {
-                        parked.deadlines()[i] = Long.MAX_VALUE;
+                    if (parked.deadlines()[i].hasPassedAt(nowMillis)) {
+                        parked.deadlines()[i] = LoopDeadline.NEVER;
                         parkedBytes -= parked.commands().set(i, NOTHING).length;
                         refuse(parked.from(), parked.frame(), parked.frame().firstNumber() + i);
                     }
@@ -168,7 +169,7 @@ final class WriteQueue<R> {
             }
         }
         QueuedWriteLock<R> next = lock;
-        if (next != null && !next.isGranted() && next.deadlineMillis <= nowMillis) {
+        if (next != null && !next.isGranted() && next.deadline.hasPassedAt(nowMillis)) {
             refuse(next);
             release(next);
         }
@@ -212,17 +213,17 @@ final class WriteQueue<R> {
         Frame.Proposals fresh = new Frame.Proposals(
                 later.incarnation(), later.term(), known, later.settled(), later.timeoutMillis(), commands);
         parkedEnds.put(frame.incarnation(), end);
-        long[] deadlines = new long[commands.size()];
+        LoopDeadline[] deadlines = new LoopDeadline[commands.size()];
         for (int i = 0; i < deadlines.length; i++) {
             int bytes = commands.get(i).length;
             if (parkedBytes + bytes > MAX_PARKED_BYTES) {
-                deadlines[i] = Long.MAX_VALUE;
+                deadlines[i] = LoopDeadline.NEVER;
                 commands.set(i, NOTHING);
                 refuse(from, fresh, known + i);
             } else {
                 parkedBytes += bytes;
                 long timeout = fresh.timeoutMillis().get(i);
-                deadlines[i] = nowMillis + timeout - Math.min(MAX_DELIVERY_MILLIS, timeout / 10);
+                deadlines[i] = LoopDeadline.after(nowMillis, timeout - Math.min(MAX_DELIVERY_MILLIS, timeout / 10));
             }
         }
         queue.add(new ParkedProposals<>(from, fresh, commands, deadlines));

@@ -1,5 +1,6 @@
 package io.lightraft.node.read;
 
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * sent after its reads arrived.
  */
 public final class LinearizableReads {
-
-    public static final long NO_DEADLINE = Long.MAX_VALUE;
 
     private static final int MAX_DOUBLINGS = 4;
 
@@ -44,12 +44,12 @@ public final class LinearizableReads {
 
     private static final class Waiter {
         final CompletableFuture<Long> future;
-        final long deadlineMillis;
+        final LoopDeadline deadline;
         long index;
 
-        Waiter(CompletableFuture<Long> future, long deadlineMillis) {
+        Waiter(CompletableFuture<Long> future, LoopDeadline deadline) {
             this.future = future;
-            this.deadlineMillis = deadlineMillis;
+            this.deadline = deadline;
         }
     }
 
@@ -82,8 +82,8 @@ public final class LinearizableReads {
         this.whyNoAnswer = whyNoAnswer;
     }
 
-    public void await(CompletableFuture<Long> future, long deadlineMillis) {
-        waiting.add(new Waiter(future, deadlineMillis));
+    public void await(CompletableFuture<Long> future, LoopDeadline deadline) {
+        waiting.add(new Waiter(future, deadline));
     }
 
     /** Starts a round for all waiting reads, unless one is running. */
@@ -133,26 +133,27 @@ public final class LinearizableReads {
     }
 
     public void expire(long nowMillis) {
-        expire(waiting.iterator(), nowMillis, whyNoAnswer);
+        Predicate<LoopDeadline> isLate = deadline -> deadline.hasPassedAt(nowMillis);
+        refuse(waiting.iterator(), isLate, whyNoAnswer);
         if (round != null) {
-            expire(round.readers.iterator(), nowMillis, whyNoAnswer);
+            refuse(round.readers.iterator(), isLate, whyNoAnswer);
             if (round.readers.isEmpty()) {
                 // Later reads would wait for an answer that nobody wants.
                 round = null;
             }
         }
-        expireBehind(nowMillis);
+        refuseBehind(isLate);
     }
 
     /** Refuses the reads that wait for this node to apply more of the log, whatever their deadlines. */
     public void refuseBehind() {
-        expireBehind(NO_DEADLINE - 1);
+        refuseBehind(deadline -> !deadline.isNever());
     }
 
-    private void expireBehind(long nowMillis) {
-        expire(
+    private void refuseBehind(Predicate<LoopDeadline> which) {
+        refuse(
                 untilApplied.iterator(),
-                nowMillis,
+                which,
                 () -> "this node has applied up to " + appliedIndex + " and is still catching up (" + whyNoAnswer.get()
                         + ")");
     }
@@ -161,7 +162,7 @@ public final class LinearizableReads {
     public boolean isIdle() {
         return Stream.of(waiting, round == null ? List.<Waiter>of() : round.readers, untilApplied)
                 .flatMap(Collection::stream)
-                .allMatch(waiter -> waiter.deadlineMillis == NO_DEADLINE);
+                .allMatch(waiter -> waiter.deadline.isNever());
     }
 
     public void stop(String reason) {
@@ -184,10 +185,10 @@ public final class LinearizableReads {
         askLeader.accept(context);
     }
 
-    private static void expire(Iterator<Waiter> waiters, long nowMillis, Supplier<String> why) {
+    private static void refuse(Iterator<Waiter> waiters, Predicate<LoopDeadline> which, Supplier<String> why) {
         while (waiters.hasNext()) {
             Waiter waiter = waiters.next();
-            if (waiter.deadlineMillis <= nowMillis) {
+            if (which.test(waiter.deadline)) {
                 waiters.remove();
                 waiter.future.completeExceptionally(new ReplicaException.NoLeader(
                         why.get() + ". Retry later, or read with level none, which may be stale."));

@@ -39,14 +39,6 @@ public sealed interface Frame {
             }
         }
 
-        /** For a frame that was built with deadlines: returns a copy with the time that is left until each deadline. */
-        public Proposals asOf(long nowMillis) {
-            List<Long> left = timeoutMillis.stream()
-                    .map(deadline -> Math.max(0, deadline - nowMillis))
-                    .toList();
-            return new Proposals(incarnation, term, firstNumber, settled, left, commands);
-        }
-
         /** Returns this frame without the commands whose numbers are below the given one. */
         public Proposals from(long number) {
             int skipped = (int) (number - firstNumber);

@@ -9,6 +9,7 @@ import io.lightraft.transport.peer.TransportConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -101,7 +102,9 @@ public final class PeerLink {
         senders.values().forEach(StreamSender::close);
     }
 
-    public void join(long deadlineNanos) throws InterruptedException {
+    /** Waits for the senders to end; the timeout is for all of them together. */
+    public void join(Duration timeout) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         for (StreamSender sender : senders.values()) {
             sender.join((deadlineNanos - System.nanoTime()) / 1_000_000);
         }

@@ -3,6 +3,7 @@ package io.lightraft.node.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.ContentHashes;
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.transport.frame.Frame;
@@ -74,7 +75,7 @@ class DivergenceDetectorTests {
     @Test
     void theContentOfANodeThatHashesForMinutesIsComparedAllTheSame() {
         CompletableFuture<ContentHashes> asked = new CompletableFuture<>();
-        detector.awaitContent(5, asked, 1);
+        detector.awaitContent(5, asked, new LoopDeadline(1));
         detector.content(5, "x");
         detector.received(2, new Frame.Hash(true, 5, "x", ENGINE), false);
         for (int index = 6; index < 106; index++) {
@@ -153,7 +154,7 @@ class DivergenceDetectorTests {
     @Test
     void contentHashesAreReportedWhenAllHaveAnsweredOrAtTheDeadline() {
         CompletableFuture<ContentHashes> all = new CompletableFuture<>();
-        detector.awaitContent(5, all, 1000);
+        detector.awaitContent(5, all, new LoopDeadline(1000));
         detector.content(5, "a");
         detector.received(2, new Frame.Hash(true, 5, "a", ENGINE), false);
         assertThat(all).isNotDone();
@@ -168,7 +169,7 @@ class DivergenceDetectorTests {
                                 new ContentHashes.OfNode(2, "b", false))));
 
         CompletableFuture<ContentHashes> some = new CompletableFuture<>();
-        detector.awaitContent(6, some, 1000);
+        detector.awaitContent(6, some, new LoopDeadline(1000));
         detector.content(6, "a");
         detector.expire(999);
         assertThat(some).isNotDone();
@@ -177,7 +178,7 @@ class DivergenceDetectorTests {
         assertThat(some.join().equal()).as("not known").isNull();
 
         CompletableFuture<ContentHashes> two = new CompletableFuture<>();
-        detector.awaitContent(7, two, 1000);
+        detector.awaitContent(7, two, new LoopDeadline(1000));
         detector.content(7, "a");
         detector.received(2, new Frame.Hash(true, 7, "b", ENGINE), false);
         detector.expire(1000);

@@ -3,6 +3,7 @@ package io.lightraft.node.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.transport.frame.Frame.ProposalReplies;
@@ -21,6 +22,7 @@ class ProposalOriginTests {
 
     private static final UUID SELF = new UUID(0, 1);
     private static final long LEADER = 2;
+    private static final LoopDeadline DEADLINE = new LoopDeadline(1000);
 
     private final List<Proposals> sent = new ArrayList<>();
     private final ProposalOrigin<String> origin =
@@ -34,12 +36,21 @@ class ProposalOriginTests {
         leads(5);
         replies(5, 1, ProposalReply.APPENDED);
         sent.clear();
-        origin.resend();
+        origin.resend(0);
         assertThat(sent).singleElement().satisfies(frame -> {
             assertThat(frame.firstNumber()).isEqualTo(2);
             assertThat(frame.commands()).hasSize(2);
             assertThat(frame.settled()).isEqualTo(1);
         });
+    }
+
+    @Test
+    void theLeaderIsSentTheTimeThatIsLeft() {
+        propose("a");
+        origin.leaderIs(5, LEADER);
+        origin.flush(300);
+        origin.resend(1200);
+        assertThat(sent).flatExtracting(Proposals::timeoutMillis).containsExactly(700L, 0L);
     }
 
     @Test
@@ -74,10 +85,10 @@ class ProposalOriginTests {
         CompletableFuture<String> write = propose("a");
         leads(5);
         replies(5, 1, ProposalReply.TRANSFERRING);
-        origin.flush();
+        origin.flush(0);
         assertThat(sent).hasSize(1);
         origin.leaderIs(6, 3);
-        origin.flush();
+        origin.flush(0);
         assertThat(sent.get(1).term()).isEqualTo(6);
         assertThat(sent.get(1).firstNumber()).isEqualTo(1);
         apply(6, 1, "done");
@@ -89,8 +100,8 @@ class ProposalOriginTests {
         propose("a");
         leads(5);
         origin.leaderIs(6, 3);
-        origin.flush();
-        origin.resend();
+        origin.flush(0);
+        origin.resend(0);
         assertThat(sent).hasSize(1);
     }
 
@@ -101,9 +112,9 @@ class ProposalOriginTests {
         leads(5);
         origin.leaderIs(6, 3);
         CompletableFuture<String> later = propose("c");
-        origin.flush();
+        origin.flush(0);
         origin.applied(6, null, null);
-        origin.flush();
+        origin.flush(0);
         assertThat(sent.stream().filter(frame -> frame.term() == 6).flatMap(frame -> frame.commands().stream()))
                 .extracting(command -> new String(command, StandardCharsets.UTF_8))
                 .containsExactly("c", "a", "b");
@@ -118,7 +129,7 @@ class ProposalOriginTests {
         origin.leaderIs(6, 3);
         apply(5, 1, "done");
         origin.applied(6, null, null);
-        origin.flush();
+        origin.flush(0);
         assertThat(write).isCompletedWithValue("done");
         assertThat(sent).hasSize(1);
     }
@@ -148,7 +159,7 @@ class ProposalOriginTests {
         leads(5);
         origin.snapshotInstalled();
         assertThat(write).isNotDone();
-        origin.flush();
+        origin.flush(0);
         apply(5, 1, "under its old number, whose result is not to be trusted after a snapshot");
         assertThat(write).isNotDone();
         apply(5, 2, "done");
@@ -162,12 +173,12 @@ class ProposalOriginTests {
         CompletableFuture<String> write = proposeRepeatable("a");
         leads(5);
         origin.snapshotInstalled();
-        origin.flush();
+        origin.flush(0);
         replies(5, 1, ProposalReply.APPENDED, ProposalReply.BUSY);
         assertFailed(write, ReplicaException.OutcomeUnknown.class);
 
         CompletableFuture<String> late = proposeRepeatable("b");
-        origin.flush();
+        origin.flush(0);
         origin.leaderIs(6, 0);
         origin.snapshotInstalled();
         origin.expire(1_000_000);
@@ -182,10 +193,10 @@ class ProposalOriginTests {
         assertFailed(write, ReplicaException.OutcomeUnknown.class);
         propose("b");
         sent.clear();
-        origin.flush();
+        origin.flush(0);
         assertThat(sent.get(0).firstNumber()).isEqualTo(2);
         sent.clear();
-        origin.resend();
+        origin.resend(0);
         assertThat(sent.get(0).firstNumber()).isEqualTo(1);
         assertThat(sent.get(0).commands()).hasSize(2);
     }
@@ -197,7 +208,7 @@ class ProposalOriginTests {
         origin.expire(1_000_000);
         origin.leaderIs(6, 3);
         origin.applied(6, null, null);
-        origin.flush();
+        origin.flush(0);
         assertThat(sent).hasSize(1);
         assertThat(origin.isIdle()).isTrue();
     }
@@ -216,10 +227,10 @@ class ProposalOriginTests {
         ProposalOrigin<String> roomy =
                 new ProposalOrigin<>(SELF, 100, 16 << 20, (to, frame) -> sent.add(frame), () -> "");
         for (int i = 0; i < 5; i++) {
-            roomy.propose(new PendingProposal<>(new byte[600_000], false, new CompletableFuture<>(), 1000));
+            roomy.propose(new PendingProposal<>(new byte[600_000], false, new CompletableFuture<>(), DEADLINE));
         }
         roomy.leaderIs(5, LEADER);
-        roomy.flush();
+        roomy.flush(0);
         assertThat(sent).extracting(Proposals::firstNumber).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
 
@@ -229,11 +240,11 @@ class ProposalOriginTests {
         propose("b");
         leads(5);
         sent.clear();
-        origin.resendIfStuck();
+        origin.resendIfStuck(0);
         replies(5, 1, ProposalReply.APPENDED);
-        origin.resendIfStuck();
+        origin.resendIfStuck(0);
         assertThat(sent).isEmpty();
-        origin.resendIfStuck();
+        origin.resendIfStuck(0);
         assertThat(sent).singleElement().extracting(Proposals::firstNumber).isEqualTo(2L);
     }
 
@@ -243,7 +254,7 @@ class ProposalOriginTests {
         leads(5);
         sent.clear();
         for (int i = 0; i <= 64; i++) {
-            origin.resendIfStuck();
+            origin.resendIfStuck(0);
         }
         // After 1, 2, 4, 8, 16, 32, 48 and 64 times.
         assertThat(sent).hasSize(8);
@@ -254,35 +265,35 @@ class ProposalOriginTests {
         ProposalOrigin<String> roomy =
                 new ProposalOrigin<>(SELF, 1000, 64 << 20, (to, frame) -> sent.add(frame), () -> "");
         for (int i = 0; i < 40; i++) {
-            roomy.propose(new PendingProposal<>(new byte[1 << 20], false, new CompletableFuture<>(), 1000));
+            roomy.propose(new PendingProposal<>(new byte[1 << 20], false, new CompletableFuture<>(), DEADLINE));
         }
         roomy.leaderIs(5, LEADER);
-        roomy.flush();
+        roomy.flush(0);
         assertThat(sent).extracting(Proposals::firstNumber).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
         sent.clear();
         roomy.replies(new ProposalReplies(SELF, 5, 1, List.of(ProposalReply.APPENDED, ProposalReply.APPENDED)));
-        roomy.flush();
+        roomy.flush(0);
         assertThat(sent).extracting(Proposals::firstNumber).containsExactly(9L, 10L);
         sent.clear();
-        roomy.resend();
+        roomy.resend(0);
         assertThat(sent).extracting(Proposals::firstNumber).containsExactly(3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L);
     }
 
     private CompletableFuture<String> propose(String command) {
         CompletableFuture<String> future = new CompletableFuture<>();
-        origin.propose(new PendingProposal<>(command.getBytes(StandardCharsets.UTF_8), false, future, 1000));
+        origin.propose(new PendingProposal<>(command.getBytes(StandardCharsets.UTF_8), false, future, DEADLINE));
         return future;
     }
 
     private CompletableFuture<String> proposeRepeatable(String command) {
         CompletableFuture<String> future = new CompletableFuture<>();
-        origin.propose(new PendingProposal<>(command.getBytes(StandardCharsets.UTF_8), true, future, 1000));
+        origin.propose(new PendingProposal<>(command.getBytes(StandardCharsets.UTF_8), true, future, DEADLINE));
         return future;
     }
 
     private void leads(long term) {
         origin.leaderIs(term, LEADER);
-        origin.flush();
+        origin.flush(0);
     }
 
     private void replies(long term, long first, ProposalReply... replies) {

@@ -2,6 +2,7 @@ package io.lightraft.node.proposal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.transport.frame.Frame;
 import io.lightraft.transport.frame.Frame.ProposalReply;
@@ -19,7 +20,7 @@ class WriteQueueTests {
     private static final UUID SOURCE = new UUID(0, 1);
     private static final UUID OTHER = new UUID(0, 2);
     private static final long TERM = 7;
-    private static final long DEADLINE = 10_000;
+    private static final LoopDeadline DEADLINE = new LoopDeadline(10_000);
 
     private final List<String> log = new ArrayList<>();
     private final List<Frame.ProposalReplies> answers = new ArrayList<>();
@@ -175,7 +176,7 @@ class WriteQueueTests {
         request(new CompletableFuture<>());
         CompletableFuture<WriteLock<String>> granted = new CompletableFuture<>();
         request(granted);
-        queue.expire(DEADLINE);
+        queue.expire(DEADLINE.atMillis());
         assertThat(granted).isCompletedExceptionally();
     }
 

@@ -2,6 +2,7 @@ package io.lightraft.node.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.node.api.LoopDeadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -17,11 +18,11 @@ class LinearizableReadsTests {
 
     @Test
     void aReadDoesNotWaitForARoundThatEverybodyHasGivenUp() {
-        rounds.await(new CompletableFuture<>(), 100);
+        rounds.await(new CompletableFuture<>(), new LoopDeadline(100));
         rounds.flush();
         rounds.expire(100);
         CompletableFuture<Long> read = new CompletableFuture<>();
-        rounds.await(read, 1000);
+        rounds.await(read, new LoopDeadline(1000));
         rounds.flush();
         assertThat(asked).hasSize(2);
         rounds.confirmed(asked.get(0), 5);
@@ -33,7 +34,7 @@ class LinearizableReadsTests {
 
     @Test
     void aNewStreamToTheLeaderIsAReasonToAskAtOnce() {
-        rounds.await(new CompletableFuture<>(), 100);
+        rounds.await(new CompletableFuture<>(), new LoopDeadline(100));
         rounds.flush();
         rounds.askAnew();
         assertThat(asked).hasSize(2);
@@ -43,8 +44,8 @@ class LinearizableReadsTests {
     void whereNothingIsAppliedForAWhileOnlyTheNodeItselfGoesOnWaiting() {
         CompletableFuture<Long> client = new CompletableFuture<>();
         CompletableFuture<Long> self = new CompletableFuture<>();
-        rounds.await(client, 30_000);
-        rounds.await(self, LinearizableReads.NO_DEADLINE);
+        rounds.await(client, new LoopDeadline(30_000));
+        rounds.await(self, LoopDeadline.NEVER);
         rounds.flush();
         rounds.confirmed(asked.get(0), 5);
         rounds.refuseBehind();
@@ -55,10 +56,10 @@ class LinearizableReadsTests {
 
     @Test
     void aReadThatWaitsForeverIsNoReasonToPutOffTheEndOfTheNode() {
-        rounds.await(new CompletableFuture<>(), Long.MAX_VALUE);
+        rounds.await(new CompletableFuture<>(), LoopDeadline.NEVER);
         rounds.flush();
         assertThat(rounds.isIdle()).isTrue();
-        rounds.await(new CompletableFuture<>(), 100);
+        rounds.await(new CompletableFuture<>(), new LoopDeadline(100));
         assertThat(rounds.isIdle()).isFalse();
     }
 }
