@@ -2,14 +2,15 @@ package io.lightraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IfTree;
 import com.sun.source.tree.InstanceOfTree;
 import com.sun.source.tree.MemberSelectTree;
-import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.ParameterizedTypeTree;
 import com.sun.source.tree.StatementTree;
+import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
@@ -17,11 +18,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
@@ -29,6 +30,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Java 17 has no switch over the kinds of a sealed type, so nothing but this tells of a chain of {@code instanceof} that
@@ -36,20 +38,50 @@ import org.junit.jupiter.api.Test;
  */
 class SealedTypesTests {
 
-    /** Of a sealed type, the simple names of its kinds. */
-    private final Map<String, Set<String>> kinds = new HashMap<>();
+    /** For each sealed type, the simple names of its kinds. Several sealed types may have the same name. */
+    private final List<Set<String>> sealedTypes = new ArrayList<>();
 
     private final List<String> openChains = new ArrayList<>();
 
     @Test
-    void aChainThatKnowsMostKindsOfASealedTypeEndsInAnElse() throws IOException {
-        List<CompilationUnitTree> sources = parse(Path.of("src/main/java/io/lightraft"));
-        sources.forEach(source -> source.accept(new SealedTypes(), null));
-        assertThat(kinds).containsKeys("Command", "StatementResult", "Message", "Frame");
-        sources.forEach(source -> source.accept(new Chains(source), null));
+    void aChainThatKnowsMostKindsOfASealedTypeEndsInAThrow() throws IOException {
+        findOpenChains(Path.of("src/main/java/io/lightraft"));
+        assertThat(sealedTypes).hasSizeGreaterThan(5).allMatch(kinds -> !kinds.isEmpty());
         assertThat(openChains)
-                .as("chains of instanceof without an else, which should throw for a kind that it doesn't know")
+                .as("chains of instanceof that should end in an else that throws for a kind that it doesn't know")
                 .isEmpty();
+    }
+
+    @Test
+    void theSearchFindsEachFormOfAnOpenChain(@TempDir Path directory) throws IOException {
+        Map<String, String> chains = Map.of(
+                "NoElse", "if (t instanceof A) {} else if (t instanceof B) {}",
+                "SilentElse", "if (t instanceof A) {} else if (t instanceof B) {} else { run(); }",
+                "Guarded", "if (t instanceof A a && a.isLate()) {} else if (t instanceof B) {}",
+                "Closed", "if (t instanceof A) {} else if (t instanceof B) {} else { throw new Error(); }",
+                "OrNull", "if (t instanceof A) {} else if (t instanceof B) {} else if (t != null) throw new Error();",
+                "FewKinds", "if (t instanceof A) {}");
+        for (Map.Entry<String, String> chain : chains.entrySet()) {
+            String source = """
+                    class Worker {
+                        sealed interface Task {}
+                        record A() implements Task {}
+                        record B() implements Task {}
+                        record Only%s() implements Task {}
+                        void work(Task t) { %s }
+                    }
+                    """.formatted(chain.getKey(), chain.getValue());
+            Files.writeString(directory.resolve(chain.getKey() + ".java"), source);
+        }
+        findOpenChains(directory);
+        assertThat(openChains)
+                .containsExactlyInAnyOrder("NoElse.java: [A, B]", "SilentElse.java: [A, B]", "Guarded.java: [A, B]");
+    }
+
+    private void findOpenChains(Path directory) throws IOException {
+        List<CompilationUnitTree> sources = parse(directory);
+        sources.forEach(this::collectSealedTypes);
+        sources.forEach(source -> source.accept(new Chains(source), null));
     }
 
     private static List<CompilationUnitTree> parse(Path directory) throws IOException {
@@ -66,25 +98,38 @@ class SealedTypesTests {
         }
     }
 
-    private final class SealedTypes extends TreeScanner<@Nullable Void, @Nullable Void> {
-
-        @Override
-        public @Nullable Void visitClass(ClassTree type, @Nullable Void none) {
+    /** The kinds of a sealed type are those that it permits, or else those in its file. */
+    private void collectSealedTypes(CompilationUnitTree source) {
+        List<ClassTree> types = all(ClassTree.class, source);
+        for (ClassTree type : types) {
             if (type.getModifiers().getFlags().contains(Modifier.SEALED)) {
-                Set<String> names = kinds.computeIfAbsent(type.getSimpleName().toString(), name -> new HashSet<>());
-                type.getPermitsClause().forEach(permitted -> names.add(simpleName(permitted)));
-                for (Tree member : type.getMembers()) {
-                    if (member instanceof ClassTree nested
-                            && Stream.concat(
-                                            nested.getImplementsClause().stream(),
-                                            Stream.ofNullable(nested.getExtendsClause()))
-                                    .anyMatch(parent -> simpleName(parent).contentEquals(type.getSimpleName()))) {
-                        names.add(nested.getSimpleName().toString());
-                    }
-                }
+                Set<String> kinds = new HashSet<>();
+                type.getPermitsClause().forEach(permitted -> kinds.add(simpleName(permitted)));
+                types.stream()
+                        .filter(other -> isKindOf(other, type))
+                        .forEach(kind -> kinds.add(kind.getSimpleName().toString()));
+                sealedTypes.add(kinds);
             }
-            return super.visitClass(type, none);
         }
+    }
+
+    private static boolean isKindOf(ClassTree kind, ClassTree type) {
+        return Stream.concat(kind.getImplementsClause().stream(), Stream.ofNullable(kind.getExtendsClause()))
+                .anyMatch(parent -> simpleName(parent).contentEquals(type.getSimpleName()));
+    }
+
+    private static <T extends Tree> List<T> all(Class<T> wanted, Tree root) {
+        List<T> found = new ArrayList<>();
+        new TreeScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void scan(@Nullable Tree tree, @Nullable Void none) {
+                if (tree != null && wanted.isInstance(tree)) {
+                    found.add(wanted.cast(tree));
+                }
+                return super.scan(tree, none);
+            }
+        }.scan(root, null);
+        return found;
     }
 
     private final class Chains extends TreeScanner<@Nullable Void, @Nullable Void> {
@@ -98,33 +143,37 @@ class SealedTypesTests {
 
         @Override
         public @Nullable Void visitIf(IfTree first, @Nullable Void none) {
-            Set<String> named = new HashSet<>();
+            Set<String> named = new TreeSet<>();
             StatementTree next = first;
             boolean closed = false;
             while (next instanceof IfTree link && seen.add(link)) {
-                ExpressionTree condition = condition(link);
-                closed = !condition.toString().contains("instanceof");
-                if (condition instanceof InstanceOfTree test) {
-                    named.add(simpleName(test.getType()));
-                }
+                List<InstanceOfTree> tests = all(InstanceOfTree.class, link.getCondition());
+                tests.forEach(test -> named.add(simpleName(test.getType())));
                 next = link.getElseStatement();
+                // A last link such as "else if (result != null)" does as well as an else.
+                closed = next == null ? tests.isEmpty() && endsInThrow(link.getThenStatement()) : endsInThrow(next);
             }
-            if (next == null
-                    && !closed
-                    && kinds.values().stream()
-                            .anyMatch(all -> all.containsAll(named) && named.size() * 2 > all.size())) {
+            if (!closed
+                    && sealedTypes.stream()
+                            .anyMatch(kinds -> kinds.containsAll(named) && named.size() * 2 > kinds.size())) {
                 openChains.add(Path.of(source.getSourceFile().getName()).getFileName() + ": " + named);
             }
             return super.visitIf(first, none);
         }
 
-        private static ExpressionTree condition(IfTree link) {
-            return link.getCondition() instanceof ParenthesizedTree inner ? inner.getExpression() : link.getCondition();
+        private static boolean endsInThrow(StatementTree statement) {
+            if (statement instanceof BlockTree block && !block.getStatements().isEmpty()) {
+                return endsInThrow(block.getStatements().get(block.getStatements().size() - 1));
+            }
+            return statement instanceof ThrowTree;
         }
     }
 
-    /** {@code Write} of {@code Command.Write} and of {@code Write}. */
+    /** {@code Write} of {@code Command.Write}, of {@code Write<R>} and of {@code Write}. */
     private static String simpleName(Tree type) {
+        if (type instanceof ParameterizedTypeTree generic) {
+            return simpleName(generic.getType());
+        }
         return type instanceof MemberSelectTree member ? member.getIdentifier().toString() : type.toString();
     }
 }

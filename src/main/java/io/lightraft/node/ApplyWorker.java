@@ -159,6 +159,8 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 round = goOn.round();
             } else if (task instanceof GiveUp giveUp) {
                 giveUp(giveUp);
+            } else {
+                throw new IllegalStateException("unknown task: " + task);
             }
         }
         apply(applies);

@@ -57,6 +57,8 @@ final class StorageWorker extends Worker<StorageWorker.Task> {
                 mustSync |= write(append.message());
             } else if (task instanceof SaveLeastIndexToVote admission) {
                 installer.saveLeastIndexToVote(admission.leastIndexToVote());
+            } else {
+                throw new IllegalStateException("unknown task: " + task);
             }
         }
         if (mustSync) {

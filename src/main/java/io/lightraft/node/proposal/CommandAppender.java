@@ -48,7 +48,8 @@ public final class CommandAppender implements ProposalIntake.Appender {
         return switch (result.outcome()) {
             case APPENDED -> ProposalReply.APPENDED;
             case DROPPED_TRANSFER, DROPPED_LEAVING, DROPPED_NOT_MEMBER -> ProposalReply.TRANSFERRING;
-            default -> ProposalReply.BUSY;
+            case DROPPED_LIMIT, DROPPED_NO_LEADER, DROPPED_NOT_LEADER, FORWARDED, CONF_CHANGE_REFUSED ->
+                ProposalReply.BUSY;
         };
     }
 }

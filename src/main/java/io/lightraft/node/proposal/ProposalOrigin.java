@@ -192,7 +192,8 @@ public final class ProposalOrigin<R> {
                         + " done; upgrade that node, or let an upgraded one lead (" + HowTo.LET_LEAD + ").";
             case TRANSFERRING -> "busy: leadership is being handed over. Nothing was done; retry a little later.";
             case HELD -> "busy: a transaction was writing until the deadline. Nothing was done; retry a little later.";
-            default -> "busy: the leader has too many writes under way. Nothing was done; retry a little later.";
+            case BUSY -> "busy: the leader has too many writes under way. Nothing was done; retry a little later.";
+            case APPENDED -> throw new IllegalArgumentException("an appended proposal was not refused");
         };
     }
 

@@ -33,23 +33,116 @@ final class WriteQueue<R> {
      */
     private static final long MAX_DELIVERY_MILLIS = 500;
 
-    private sealed interface Waiter<R> permits ParkedProposals, LockRequest {}
+    /** What waits in the queue. */
+    private interface Waiter {
 
-    /**
-     * A frame of proposals that waits for the lock to be released.
-     *
-     * @param commands the frame's commands; a refused one is replaced by an empty array
-     */
-    private record ParkedProposals<R>(long from, Frame.Proposals frame, List<byte[]> commands, LoopDeadline[] deadlines)
-            implements Waiter<R> {}
+        /** How many writes or transactions wait here. */
+        int writers();
 
-    private record LockRequest<R>(QueuedWriteLock<R> lock) implements Waiter<R> {}
+        /** Refuses what has reached its deadline. */
+        void expire(long nowMillis);
+
+        /** Called when this node no longer leads the term. */
+        void abandon();
+
+        /** Called when it has left the queue because its turn has come. */
+        void serve();
+    }
+
+    /** A frame of proposals that waits for the lock to be released. */
+    private final class ParkedProposals implements Waiter {
+
+        private final long from;
+        private final Frame.Proposals frame;
+
+        /** The frame's commands; a refused one is replaced by an empty array. */
+        private final List<byte[]> commands;
+
+        /** For each command; {@link LoopDeadline#NEVER} once it is refused. */
+        private final LoopDeadline[] deadlines;
+
+        ParkedProposals(long from, Frame.Proposals frame, List<byte[]> commands, LoopDeadline[] deadlines) {
+            this.from = from;
+            this.frame = frame;
+            this.commands = commands;
+            this.deadlines = deadlines;
+        }
+
+        @Override
+        public int writers() {
+            return (int) Arrays.stream(deadlines)
+                    .filter(deadline -> !deadline.isNever())
+                    .count();
+        }
+
+        @Override
+        public void expire(long nowMillis) {
+            for (int i = 0; i < deadlines.length; i++) {
+                if (deadlines[i].hasPassedAt(nowMillis)) {
+                    deadlines[i] = LoopDeadline.NEVER;
+                    parkedBytes -= commands.set(i, NOTHING).length;
+                    refuse(from, frame, frame.firstNumber() + i);
+                }
+            }
+        }
+
+        @Override
+        public void abandon() {
+            // Their origin proposes them again to the next leader.
+        }
+
+        @Override
+        public void serve() {
+            parkedBytes -= commands.stream().mapToLong(command -> command.length).sum();
+            Frame.ProposalReplies replies = intake.accept(frame, term);
+            if (replies != null) {
+                answer.accept(from, replies);
+            }
+        }
+    }
+
+    private final class LockRequest implements Waiter {
+
+        private final QueuedWriteLock<R> wanted;
+
+        LockRequest(QueuedWriteLock<R> wanted) {
+            this.wanted = wanted;
+        }
+
+        @Override
+        public int writers() {
+            return 1;
+        }
+
+        @Override
+        public void expire(long nowMillis) {
+            if (wanted.deadline.hasPassedAt(nowMillis)) {
+                queue.remove(this);
+                refuse(wanted);
+            }
+        }
+
+        @Override
+        public void abandon() {
+            fail(wanted);
+        }
+
+        @Override
+        public void serve() {
+            lock = wanted;
+            lockBarrierIndex = lastIndex.getAsLong();
+            if (!queue.isEmpty()) {
+                wanted.contend();
+            }
+            applied(appliedIndex);
+        }
+    }
 
     private final ProposalIntake intake;
     private final BiConsumer<Long, Frame.ProposalReplies> answer;
     private final LongSupplier lastIndex;
     private final LongPredicate leads;
-    private final Deque<Waiter<R>> queue = new ArrayDeque<>();
+    private final Deque<Waiter> queue = new ArrayDeque<>();
     private final Map<UUID, Long> parkedEnds = new HashMap<>();
     private @Nullable QueuedWriteLock<R> lock;
 
@@ -99,22 +192,15 @@ final class WriteQueue<R> {
      */
     void request(QueuedWriteLock<R> wanted) {
         term = wanted.term();
-        queue.add(new LockRequest<>(wanted));
+        queue.add(new LockRequest(wanted));
         contend();
         serve();
     }
 
     /** Returns how many writes and transactions wait for the lock. */
     int waiting() {
-        int waiting = lock != null && !lock.isGranted() ? 1 : 0;
-        for (Waiter<R> one : queue) {
-            waiting += one instanceof ParkedProposals<R> parked
-                    ? (int) Arrays.stream(parked.deadlines())
-                            .filter(deadline -> !deadline.isNever())
-                            .count()
-                    : 1;
-        }
-        return waiting;
+        int next = lock != null && !lock.isGranted() ? 1 : 0;
+        return next + queue.stream().mapToInt(Waiter::writers).sum();
     }
 
     /** Whether this lock is still held, so that its holder may append now. */
@@ -154,20 +240,7 @@ final class WriteQueue<R> {
         if (lock == null && queue.isEmpty()) {
             return;
         }
-        for (Waiter<R> waiting : List.copyOf(queue)) {
-            if (waiting instanceof LockRequest<R> late && late.lock().deadline.hasPassedAt(nowMillis)) {
-                queue.remove(waiting);
-                refuse(late.lock());
-            } else if (waiting instanceof ParkedProposals<R> parked) {
-                for (int i = 0; i < parked.deadlines().length; i++) {
-                    if (parked.deadlines()[i].hasPassedAt(nowMillis)) {
-                        parked.deadlines()[i] = LoopDeadline.NEVER;
-                        parkedBytes -= parked.commands().set(i, NOTHING).length;
-                        refuse(parked.from(), parked.frame(), parked.frame().firstNumber() + i);
-                    }
-                }
-            }
-        }
+        List.copyOf(queue).forEach(waiter -> waiter.expire(nowMillis));
         QueuedWriteLock<R> next = lock;
         if (next != null && !next.isGranted() && next.deadline.hasPassedAt(nowMillis)) {
             refuse(next);
@@ -175,16 +248,12 @@ final class WriteQueue<R> {
         }
     }
 
-    /** Empties the queue, because this node no longer leads the term. The origins propose the parked commands again. */
+    /** Empties the queue, because this node no longer leads the term. */
     void onLeaderChanged() {
         if (lock != null) {
             fail(lock);
         }
-        for (Waiter<R> waiting : queue) {
-            if (waiting instanceof LockRequest<R> other) {
-                fail(other.lock());
-            }
-        }
+        queue.forEach(Waiter::abandon);
         lock = null;
         queue.clear();
         parkedEnds.clear();
@@ -226,7 +295,7 @@ final class WriteQueue<R> {
                 deadlines[i] = LoopDeadline.after(nowMillis, timeout - Math.min(MAX_DELIVERY_MILLIS, timeout / 10));
             }
         }
-        queue.add(new ParkedProposals<>(from, fresh, commands, deadlines));
+        queue.add(new ParkedProposals(from, fresh, commands, deadlines));
         contend();
     }
 
@@ -245,23 +314,7 @@ final class WriteQueue<R> {
 
     private void serve() {
         while (lock == null && !queue.isEmpty() && leads.test(term)) {
-            Waiter<R> next = queue.poll();
-            if (next instanceof ParkedProposals<R> parked) {
-                parkedBytes -= parked.commands().stream()
-                        .mapToLong(command -> command.length)
-                        .sum();
-                Frame.ProposalReplies replies = intake.accept(parked.frame(), term);
-                if (replies != null) {
-                    answer.accept(parked.from(), replies);
-                }
-            } else if (next instanceof LockRequest<R> other) {
-                lock = other.lock();
-                lockBarrierIndex = lastIndex.getAsLong();
-                if (!queue.isEmpty()) {
-                    lock.contend();
-                }
-                applied(appliedIndex);
-            }
+            queue.remove().serve();
         }
         if (queue.isEmpty()) {
             parkedEnds.clear();
