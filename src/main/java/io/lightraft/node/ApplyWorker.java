@@ -143,14 +143,14 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
 
     @Override
     void work(List<Task> tasks) {
-        List<Message.StorageApply> applies = new ArrayList<>();
+        List<Message.StorageApply> handedOut = new ArrayList<>();
         for (Task task : tasks) {
             if (task instanceof Apply apply) {
-                applies.add(apply.message());
+                handedOut.add(apply.message());
                 continue;
             }
-            apply(applies);
-            applies.clear();
+            apply(handedOut);
+            handedOut.clear();
             if (task instanceof BetweenBatches between) {
                 between.action().run();
             } else if (task instanceof Resume goOn) {
@@ -163,7 +163,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 throw new IllegalStateException("unknown task: " + task);
             }
         }
-        apply(applies);
+        apply(handedOut);
         compaction.compactIfDue();
     }
 
@@ -176,9 +176,9 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         }
     }
 
-    private void apply(List<Message.StorageApply> applies) {
+    private void apply(List<Message.StorageApply> handedOut) {
         List<CommittedEntry> batch = new ArrayList<>();
-        for (Message.StorageApply apply : applies) {
+        for (Message.StorageApply apply : handedOut) {
             for (Entry entry : apply.entries()) {
                 if (isStopping() || stuck) {
                     // Committed entries stay in the log. A long backlog must not hold up the shutdown.
@@ -186,14 +186,17 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 }
                 Invariant.check(
                         entry.index() == appliedIndex + 1,
-                        "entry " + entry.index() + " is to be applied after " + appliedIndex);
+                        "entry ",
+                        entry.index(),
+                        " is to be applied after ",
+                        appliedIndex);
                 boolean alone = attempts.isAlone(entry.index());
-                if ((alone || entry.type() != EntryType.NORMAL) && !flush(batch, applies, List.of())) {
+                if ((alone || entry.type() != EntryType.NORMAL) && !flush(batch, handedOut, List.of())) {
                     return;
                 }
                 appliedIndex = entry.index();
                 batch.add(committed(entry));
-                if ((alone || batch.size() == MAX_ENTRIES_PER_BATCH) && !flush(batch, applies, List.of())) {
+                if ((alone || batch.size() == MAX_ENTRIES_PER_BATCH) && !flush(batch, handedOut, List.of())) {
                     return;
                 }
             }
@@ -201,8 +204,8 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         if (!stuck) {
             flush(
                     batch,
-                    applies,
-                    applies.stream()
+                    handedOut,
+                    handedOut.stream()
                             .flatMap(apply -> apply.responses().stream())
                             .toList());
         }
@@ -236,7 +239,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
      * @param responses reported together with the results, once all entries are applied
      * @return false if this node is now stuck at one of the entries, or is stopping
      */
-    private boolean flush(List<CommittedEntry> batch, List<Message.StorageApply> applies, List<Message> responses) {
+    private boolean flush(List<CommittedEntry> batch, List<Message.StorageApply> handedOut, List<Message> responses) {
         List<CommittedEntry> entries = List.copyOf(batch);
         batch.clear();
         int done = 0;
@@ -257,7 +260,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
             attempts.aloneUpTo(last);
             StuckEntry end = isStopping() ? null : applyAlone(entry);
             if (end != null) {
-                reportStuck(end, applies);
+                reportStuck(end, handedOut);
             } else if (isStopping()) {
                 report(List.of());
             }
@@ -305,10 +308,10 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     }
 
     /** Reports the entries that were applied before the stuck one, and then the stuck entry. */
-    private void reportStuck(StuckEntry end, List<Message.StorageApply> applies) {
+    private void reportStuck(StuckEntry end, List<Message.StorageApply> handedOut) {
         stuck = true;
         appliedIndex = end.index() - 1;
-        List<Entry> done = applies.stream()
+        List<Entry> done = handedOut.stream()
                 .flatMap(apply -> apply.entries().stream())
                 .filter(entry -> entry.index() <= appliedIndex)
                 .toList();
@@ -316,7 +319,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 done.isEmpty()
                         ? List.of()
                         : List.of(new Message.StorageApplyResponse(
-                                Message.APPLY_THREAD, applies.get(0).from(), 0, done)));
+                                Message.APPLY_THREAD, handedOut.get(0).from(), 0, done)));
         onStuck.accept(end.in(round));
     }
 
