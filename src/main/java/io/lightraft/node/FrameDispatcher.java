@@ -53,8 +53,8 @@ final class FrameDispatcher<R> {
             }
         } else if (frame instanceof Frame.Proposals given) {
             core.proposals.received(from, given);
-        } else if (frame instanceof Frame.NotMember told) {
-            notMember(from, told.index());
+        } else if (frame instanceof Frame.NotMember refusal) {
+            notMember(from, refusal.index());
         } else if (frame instanceof Frame.ProposalReplies replies) {
             core.proposals.received(replies);
         } else if (frame instanceof Frame.Hash hash) {

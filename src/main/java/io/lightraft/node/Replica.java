@@ -136,7 +136,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 this::applied,
                 compaction,
                 new EntryAttempts(new AttemptFiles(snapshots.files(), durableLog.lastIndex()), durableLog.lastIndex()),
-                standing -> loop.post(standing, () -> core.poison.onStuck(standing)));
+                stuck -> loop.post(stuck, () -> core.poison.onStuck(stuck)));
         this.storage = new StorageWorker(durableLog, this::release, installer);
         effects.drive(storage, apply);
         this.maintenance = new Maintenance(snapshots, compaction, apply, this::fail);
@@ -145,7 +145,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 loop,
                 core,
                 stateMachine.rules().newest(),
-                stateMachine.mathematics(),
+                stateMachine.mathFingerprint(),
                 quarantine,
                 this::appliedIndex,
                 snapshots,
@@ -307,8 +307,8 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         space.low(shortage);
     }
 
-    private void shortageChanged(@Nullable String shortage, boolean standsStill) {
-        loop.post("disk shortage: " + shortage, () -> core.health.shortage(shortage, standsStill));
+    private void shortageChanged(@Nullable String shortage, boolean workerWaits) {
+        loop.post("disk shortage: " + shortage, () -> core.health.shortage(shortage, workerWaits));
     }
 
     /**

@@ -387,7 +387,7 @@ public final class ReplicaCore<R> {
         if (tickCount % EXPIRE_TICKS == 0) {
             proposals.expire();
             reads.expire(nowMillis);
-            if (health.standsStillForLong()) {
+            if (health.isLongStandstill()) {
                 proposals.refuseWaiting();
                 reads.refuseBehind();
             }

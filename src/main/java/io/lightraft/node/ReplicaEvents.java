@@ -17,8 +17,8 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
     private final EventLoop loop;
     private final ReplicaCore<?> core;
     private final int newestRules;
-    private final String mathematics;
-    private final MathFingerprints peerMathematics;
+    private final String mathFingerprint;
+    private final MathFingerprints peerFingerprints;
     private final LongSupplier appliedIndex;
     private final Snapshots snapshots;
     private final DiskSpace space;
@@ -36,7 +36,7 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
             EventLoop loop,
             ReplicaCore<?> core,
             int newestRules,
-            String mathematics,
+            String mathFingerprint,
             Quarantine alarms,
             LongSupplier appliedIndex,
             Snapshots snapshots,
@@ -45,8 +45,8 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
         this.loop = loop;
         this.core = core;
         this.newestRules = newestRules;
-        this.mathematics = mathematics;
-        peerMathematics = new MathFingerprints(mathematics, alarms);
+        this.mathFingerprint = mathFingerprint;
+        peerFingerprints = new MathFingerprints(mathFingerprint, alarms);
         this.appliedIndex = appliedIndex;
         this.snapshots = snapshots;
         this.space = space;
@@ -88,8 +88,8 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
     }
 
     @Override
-    public void unknownNode(long node) {
-        post("unknown node", node, () -> core.bootstrap.unknownNode(node));
+    public void unknownNode(long raftId) {
+        post("unknown node", raftId, () -> core.bootstrap.unknownNode(raftId));
     }
 
     @Override
@@ -98,13 +98,13 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
     }
 
     @Override
-    public String mathematics() {
-        return mathematics;
+    public String mathFingerprint() {
+        return mathFingerprint;
     }
 
     @Override
-    public void mathematics(long peer, String fingerprint) {
-        post("mathematics", peer, () -> peerMathematics.told(peer, fingerprint));
+    public void mathFingerprintReceived(long peer, String fingerprint) {
+        post("math fingerprint", peer, () -> peerFingerprints.compare(peer, fingerprint));
     }
 
     @Override

@@ -84,9 +84,9 @@ final class StatusView {
     /** Explains why a request got no answer. Usually it says how many voters this node can reach, itself included. */
     String whyNoAnswer() {
         @Nullable String waitsFor = situation.get();
-        @Nullable String standsStill = standstill.get();
-        if (waitsFor != null || standsStill != null) {
-            return waitsFor != null ? waitsFor : standsStill;
+        @Nullable String whyNotApplying = standstill.get();
+        if (waitsFor != null || whyNotApplying != null) {
+            return waitsFor != null ? waitsFor : whyNotApplying;
         }
         ConfState membership = raft.confState();
         if (removedNodes.isRemoved()) {

@@ -189,7 +189,7 @@ public final class Raft {
 
     /** Pauses or resumes handing out committed entries to be applied. Entries already handed out are not recalled. */
     public void pauseApplying(boolean paused) {
-        state.log.holdApplying(paused);
+        state.log.pauseApplying(paused);
     }
 
     /** Hands out all unapplied entries again. Call it after the apply worker has dropped them. */
@@ -207,8 +207,8 @@ public final class Raft {
      * committed and in this node's durable log. No later entry may have been handed out to be applied, and no snapshot
      * may be pending.
      */
-    public boolean isAhead(long index, long term) {
-        return state.log.isAhead(index, term);
+    public boolean canReplaceStateAt(long index, long term) {
+        return state.log.canReplaceStateAt(index, term);
     }
 
     /**

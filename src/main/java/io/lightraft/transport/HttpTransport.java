@@ -294,7 +294,7 @@ public final class HttpTransport implements Transport {
         link.inboundOpened(head.lane());
         calls.closeIdle();
         current.opened(head.from(), head.newestRules());
-        current.mathematics(head.from(), head.mathematics());
+        current.mathFingerprintReceived(head.from(), head.mathFingerprint());
         log.debug(
                 "Taking a stream of node {} ({}), version {}",
                 RaftIds.node(head.from()),

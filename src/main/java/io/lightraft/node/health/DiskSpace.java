@@ -21,9 +21,9 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
          * Called when a shortage begins, changes or ends.
          *
          * @param shortage describes the shortage; null when it is over
-         * @param standsStill whether a worker waits for space
+         * @param workerWaits whether a worker waits for space
          */
-        void shortage(@Nullable String shortage, boolean standsStill);
+        void shortage(@Nullable String shortage, boolean workerWaits);
     }
 
     private static final Logger log = LoggerFactory.getLogger(DiskSpace.class);
@@ -62,12 +62,12 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
         low = shortage;
         // Don't log while a worker waits: each of its retries fills the disk, and then frees the space again.
         if (waitingWorkers == 0) {
-            tellOperator();
+            logShortage();
         }
         reportChange();
     }
 
-    private void tellOperator() {
+    private void logShortage() {
         if (low == null) {
             log.info("there is room on the disk again: this node takes writes");
         } else {
@@ -105,7 +105,7 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
             if (--waitingWorkers == 0) {
                 failedWrite = null;
                 if (low != null) {
-                    tellOperator();
+                    logShortage();
                 }
             }
             reportChange();

@@ -165,7 +165,7 @@ public final class Healing {
             arrived = null; // the core has installed it
         } else if (copy.index() < raft.appliedIndex()) {
             arrived = null; // older than this node's state; another one will be requested
-        } else if ((applyingPaused || wanted.get() != null) && raft.isAhead(copy.index(), copy.term())) {
+        } else if ((applyingPaused || wanted.get() != null) && raft.canReplaceStateAt(copy.index(), copy.term())) {
             arrived = null;
             replacing = true;
             effects.replaceState(copy);

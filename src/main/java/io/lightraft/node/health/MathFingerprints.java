@@ -32,13 +32,13 @@ public final class MathFingerprints {
      *
      * @param fingerprint empty if the peer's release does not report one
      */
-    public void told(long peer, String fingerprint) {
+    public void compare(long peer, String fingerprint) {
         if (own.isEmpty() || fingerprint.isEmpty() || fingerprint.equals(own)) {
             others.remove(peer);
         } else {
             others.put(peer, fingerprint);
         }
-        alarms.mathematics(
+        alarms.setMathWarning(
                 others.isEmpty()
                         ? null
                         : RaftIds.names(others.keySet()) + (others.size() == 1 ? " computes" : " compute")

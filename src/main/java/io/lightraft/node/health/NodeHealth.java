@@ -43,7 +43,7 @@ public final class NodeHealth {
     private boolean waitsForDisk;
 
     /** Describes the entry that can't be applied here; null if there is none. */
-    private @Nullable String standstill;
+    private @Nullable String stuckReason;
 
     private long standstillTicks;
 
@@ -77,11 +77,11 @@ public final class NodeHealth {
      * Records a shortage of disk space.
      *
      * @param shortage describes the shortage; null when there is enough space again
-     * @param newStandsStill whether this node can't go on until there is space
+     * @param workerWaits whether this node can't go on until there is space
      */
-    public void shortage(@Nullable String shortage, boolean newStandsStill) {
+    public void shortage(@Nullable String shortage, boolean workerWaits) {
         diskShortage = shortage;
-        waitsForDisk = newStandsStill;
+        waitsForDisk = workerWaits;
         fullDisk.shortage(whatIsMissing());
     }
 
@@ -90,26 +90,26 @@ public final class NodeHealth {
      *
      * @param why why it can't apply the next entry; null when it can
      */
-    public void standsStill(@Nullable String why) {
-        boolean begins = standstill == null && why != null;
-        boolean ends = standstill != null && why == null;
-        standstill = why;
+    public void setStuckReason(@Nullable String why) {
+        boolean begins = stuckReason == null && why != null;
+        boolean ends = stuckReason != null && why == null;
+        stuckReason = why;
         if (begins || ends) {
             fullDisk.shortage(whatIsMissing());
         }
     }
 
     private @Nullable String whatIsMissing() {
-        return standstill != null ? standstill : diskShortage;
+        return stuckReason != null ? stuckReason : diskShortage;
     }
 
-    private boolean standsStill() {
-        return waitsForDisk || standstill != null;
+    private boolean isBlocked() {
+        return waitsForDisk || stuckReason != null;
     }
 
     /** Whether clients should use another node. */
     public boolean mustNotServe() {
-        return mustNotLead || standsStill();
+        return mustNotLead || isBlocked();
     }
 
     /**
@@ -117,11 +117,11 @@ public final class NodeHealth {
      * them, and always on a leader, which refuses the write instead.
      */
     public @Nullable String standstill() {
-        return standsStill() && raft.role() != Role.LEADER ? whatIsMissing() : null;
+        return isBlocked() && raft.role() != Role.LEADER ? whatIsMissing() : null;
     }
 
     /** Whether the {@link #standstill} has lasted so long that waiting requests should be refused. */
-    public boolean standsStillForLong() {
+    public boolean isLongStandstill() {
         return standstillTicks * config.tickMillis() > STANDSTILL_TIMEOUT_MILLIS;
     }
 

@@ -17,7 +17,7 @@ public final class Quarantine {
     private final Consumer<@Nullable String> saver;
     private volatile @Nullable String reason;
     private volatile @Nullable String alarm;
-    private volatile @Nullable String mathematics;
+    private volatile @Nullable String mathWarning;
 
     /**
      * Restores the quarantine from before a restart, if there was one.
@@ -41,16 +41,16 @@ public final class Quarantine {
     /** A difference between the nodes that does not prove this one wrong; null when there is none. */
     public @Nullable String alarm() {
         String found = alarm;
-        String expected = mathematics;
+        String expected = mathWarning;
         return found == null ? expected : expected == null ? found : found + " " + expected;
     }
 
     /** Sets the warning that nodes compute math functions differently, which may make them diverge. Null clears it. */
-    void mathematics(@Nullable String difference) {
-        if (difference != null && !difference.equals(mathematics)) {
+    void setMathWarning(@Nullable String difference) {
+        if (difference != null && !difference.equals(mathWarning)) {
             log.warn("{}", difference);
         }
-        mathematics = difference;
+        mathWarning = difference;
     }
 
     /** Ends the quarantine, after the state was replaced by another node's. */

@@ -209,8 +209,8 @@ public final class ClusterBootstrap {
     }
 
     /** Records that a node which is not in {@code lightraft.toml} treats this one as a member. So a cluster exists. */
-    public void unknownNode(long node) {
-        unknownNode = unknownNode == 0 ? node : unknownNode;
+    public void unknownNode(long raftId) {
+        unknownNode = unknownNode == 0 ? raftId : unknownNode;
     }
 
     /** Called when a snapshot is installed. The first snapshot of a new cluster ends the bootstrap. */
@@ -236,7 +236,7 @@ public final class ClusterBootstrap {
             ticksBesideCluster = clusterExists() ? ticksBesideCluster + 1 : 0;
             beginIfPossible();
         }
-        tellSituation();
+        reportSituation();
     }
 
     /** Explains why there may never be a leader. Empty while the leader may just not have answered yet. */
@@ -254,7 +254,7 @@ public final class ClusterBootstrap {
                 + ". If their disks are lost for good, see " + HowTo.RECOVER;
     }
 
-    private void tellSituation() {
+    private void reportSituation() {
         String situation = situation();
         if (!Objects.equals(situation, lastSituation)) {
             lastSituation = situation;
@@ -268,7 +268,7 @@ public final class ClusterBootstrap {
         boolean all = missing().isEmpty() && (!alone || ticks > config.electionTimeoutTicks() / 2);
         if (all && !clusterExists()) {
             phase = Phase.BEGINNING;
-            tellSituation();
+            reportSituation();
             raft.bootstrap(new SnapshotMetadata(
                     ConfState.ofVoters(
                             config.members().stream().map(Member::raftId).toList()),

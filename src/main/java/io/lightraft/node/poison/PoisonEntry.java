@@ -107,7 +107,7 @@ public final class PoisonEntry {
 
     private long lastFailed;
     private @Nullable Set<Long> missingThen;
-    private int ticksToTell;
+    private int ticksToReport;
     private int ticksToRetry;
     private long leaderlessTicks;
     private long loggedIndex;
@@ -146,26 +146,26 @@ public final class PoisonEntry {
     }
 
     /** Called when the apply worker is stuck at an entry. The worker drops all entries until it is told to resume. */
-    public void onStuck(StuckEntry newStanding) {
-        if (newStanding.outlook() == Remedy.GIVEN_UP_AHEAD) {
+    public void onStuck(StuckEntry newStuck) {
+        if (newStuck.remedy() == Remedy.GIVEN_UP_AHEAD) {
             others().stream()
                     .filter(this::understands)
-                    .forEach(peer -> sendFate(peer, newStanding.index(), Fate.GIVEN_UP, null));
+                    .forEach(peer -> sendFate(peer, newStuck.index(), Fate.GIVEN_UP, null));
             return;
         }
-        if (newStanding.round() != round) {
+        if (newStuck.round() != round) {
             return; // stale: the worker was told to resume since
         }
-        if (newStanding.index() != index()) {
+        if (newStuck.index() != index()) {
             fates.clear();
             heard.clear();
             missing = null;
         }
-        stuckEntry = newStanding;
+        stuckEntry = newStuck;
         retrying = false;
         raft.applyAgain();
         raft.pauseApplying(true);
-        ticksToTell = 0;
+        ticksToReport = 0;
         ticksToRetry = (others().isEmpty() ? RETRY_MILLIS : LISTEN_MILLIS) / tickMillis;
         promising = false;
         describe();
@@ -181,10 +181,10 @@ public final class PoisonEntry {
         // A report that is not a promise expires unless it is repeated. Even a promise ends when its sender loses its
         // disk.
         fates.entrySet()
-                .removeIf(told ->
-                        contacts.isBlank(told.getKey()) || !isPromise(told.getValue()) && !isPresent(told.getKey()));
-        if (--ticksToTell <= 0) {
-            ticksToTell = REPORT_INTERVAL_MILLIS / tickMillis;
+                .removeIf(report ->
+                        contacts.isBlank(report.getKey()) || !isPromise(report.getValue()) && !isPresent(report.getKey()));
+        if (--ticksToReport <= 0) {
+            ticksToReport = REPORT_INTERVAL_MILLIS / tickMillis;
             others().stream()
                     .filter(this::understands)
                     .forEach(peer -> sendFate(peer, now.index(), isGivenUp() ? Fate.GIVEN_UP : Fate.STUCK, missing));
@@ -193,7 +193,7 @@ public final class PoisonEntry {
         if (retrying) {
             return;
         }
-        if (now.outlook() == Remedy.TRIES_AGAIN) {
+        if (now.remedy() == Remedy.TRIES_AGAIN) {
             ticksToRetry--;
             if (doAllFail()) {
                 giveUp(false);
@@ -213,25 +213,25 @@ public final class PoisonEntry {
         return stuckEntry != null && leaderlessTicks < patientTicks;
     }
 
-    public void received(long from, Frame.EntryFate told) {
-        boolean asks = told.fate() == Fate.STUCK || told.fate() == Fate.GIVEN_UP;
-        if (raft.appliedIndex() >= told.index()) {
+    public void received(long from, Frame.EntryFate report) {
+        boolean asks = report.fate() == Fate.STUCK || report.fate() == Fate.GIVEN_UP;
+        if (raft.appliedIndex() >= report.index()) {
             if (asks && quarantine.get() == null) {
-                boolean failed = told.index() == lastFailed;
-                sendFate(from, told.index(), failed ? Fate.FAILED : Fate.APPLIED, failed ? missingThen : null);
+                boolean failed = report.index() == lastFailed;
+                sendFate(from, report.index(), failed ? Fate.FAILED : Fate.APPLIED, failed ? missingThen : null);
             }
-        } else if (told.index() == index()) {
-            fates.put(from, told.fate());
+        } else if (report.index() == index()) {
+            fates.put(from, report.fate());
             heard.put(from, ticks);
-            if (told.ordered()) {
-                acceptOperatorSkip(told.missing());
+            if (report.ordered()) {
+                acceptOperatorSkip(report.missing());
             }
             describe();
-        } else if (stuckEntry == null && asks && !isBlank() && (told.ordered() || isLeaderlessTooLong())) {
+        } else if (stuckEntry == null && asks && !isBlank() && (report.ordered() || isLeaderlessTooLong())) {
             // Answer even if this node can't promise anything, so that an operator need not declare it missing.
-            sendFate(from, told.index(), Fate.STUCK, null);
-            if (told.fate() == Fate.GIVEN_UP) {
-                effects.giveUp(told.index(), "", told.ordered());
+            sendFate(from, report.index(), Fate.STUCK, null);
+            if (report.fate() == Fate.GIVEN_UP) {
+                effects.giveUp(report.index(), "", report.ordered());
             }
         }
     }
@@ -305,7 +305,7 @@ public final class PoisonEntry {
         if (!isGivenUp() && !retrying) {
             giveUp(true);
         }
-        ticksToTell = 0;
+        ticksToReport = 0;
     }
 
     private void giveUp(boolean isOrdered) {
@@ -335,7 +335,7 @@ public final class PoisonEntry {
 
     /** Returns the member to ask for a copy of its state, because it has applied the entry; 0 if there is none. */
     public long donor() {
-        if (stuckEntry == null || stuckEntry.outlook() == Remedy.TRIES_AGAIN) {
+        if (stuckEntry == null || stuckEntry.remedy() == Remedy.TRIES_AGAIN) {
             return 0;
         }
         long leader = raft.leaderId();
@@ -378,7 +378,7 @@ public final class PoisonEntry {
     }
 
     private boolean isGivenUp() {
-        return stuckEntry != null && stuckEntry.outlook() == Remedy.GIVEN_UP;
+        return stuckEntry != null && stuckEntry.remedy() == Remedy.GIVEN_UP;
     }
 
     private boolean isPresent(long peer) {
@@ -418,7 +418,7 @@ public final class PoisonEntry {
                 : "the entry at index " + now.index() + " can't be applied here: " + now.reason() + ". "
                         + prospect(now);
         standstill = text;
-        health.standsStill(text);
+        health.setStuckReason(text);
         if (now != null && now.index() != loggedIndex) {
             log.error(
                     "this node stands still: the entry at index {} can't be applied here: {}. It asks the other members, and"
@@ -434,11 +434,11 @@ public final class PoisonEntry {
     private String prospect(StuckEntry now) {
         long donor = donor();
         Set<Long> silent = membersNotGivenUp();
-        if (now.outlook() == Remedy.TRIES_AGAIN) {
+        if (now.remedy() == Remedy.TRIES_AGAIN) {
             return "It is tried once more.";
         } else if (donor != 0) {
             return "This node waits for a copy of the state of node " + RaftIds.node(donor) + ".";
-        } else if (now.outlook() == Remedy.IN_DOUBT) {
+        } else if (now.remedy() == Remedy.IN_DOUBT) {
             return "It may have been applied before this machine lost its power or its disk. If no node has it, let all go on"
                     + " without it: " + HowTo.SKIP + " {\"index\":" + now.index() + "}.";
         } else if (silent.isEmpty()) {

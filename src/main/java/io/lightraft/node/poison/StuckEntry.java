@@ -7,14 +7,14 @@ package io.lightraft.node.poison;
  * @param round how often the apply worker had been told to resume when it reported this. A report from an older round
  *     is stale
  */
-public record StuckEntry(long index, String reason, Remedy outlook, int round) {
+public record StuckEntry(long index, String reason, Remedy remedy, int round) {
 
-    StuckEntry(long index, String reason, Remedy outlook) {
-        this(index, reason, outlook, 0);
+    StuckEntry(long index, String reason, Remedy remedy) {
+        this(index, reason, remedy, 0);
     }
 
     public StuckEntry in(int newRound) {
-        return new StuckEntry(index, reason, outlook, newRound);
+        return new StuckEntry(index, reason, remedy, newRound);
     }
 
     /** What the node can do about the entry by itself. */

@@ -41,13 +41,13 @@ public final class RaftLog {
     private long applyingBytes;
 
     /** The byte limit is reached. No more entries are handed out until some are applied. */
-    private boolean applyPaused;
+    private boolean applyLimitReached;
 
     /** The storage did not have the next entries in memory. None are handed out until {@link #retry}. */
     private boolean applyBlocked;
 
-    /** The caller has paused applying with {@link #holdApplying}. */
-    private boolean applyHeld;
+    /** The caller has paused applying with {@link #pauseApplying}. */
+    private boolean applyPaused;
 
     public RaftLog(LogStorage storage, long maxApplyingBytes, boolean applyUnstable) {
         this.storage = storage;
@@ -303,7 +303,11 @@ public final class RaftLog {
     }
 
     public boolean hasNextCommitted() {
-        return !applyPaused && !applyBlocked && !applyHeld && !hasPendingSnapshot() && applying < maxAppliableIndex();
+        return !applyLimitReached
+                && !applyBlocked
+                && !applyPaused
+                && !hasPendingSnapshot()
+                && applying < maxAppliableIndex();
     }
 
     /** Returns the next entries to apply. Empty if there are none, or if they are not in memory right now. */
@@ -328,15 +332,15 @@ public final class RaftLog {
     public void applyAgain() {
         applying = applied;
         applyingBytes = 0;
-        applyPaused = false;
+        applyLimitReached = false;
     }
 
-    public void holdApplying(boolean held) {
-        applyHeld = held;
+    public void pauseApplying(boolean paused) {
+        applyPaused = paused;
     }
 
     /** Whether a state as of this entry may replace the applied state, and no snapshot is pending. */
-    public boolean isAhead(long index, long term) {
+    public boolean canReplaceStateAt(long index, long term) {
         return !hasPendingSnapshot() && applying <= index && index <= maxAppliableIndex() && matches(index, term);
     }
 
@@ -353,8 +357,8 @@ public final class RaftLog {
     public void acceptApplying(List<Entry> entries) {
         applying = entries.get(entries.size() - 1).index();
         applyingBytes += EntrySizes.sizeOf(entries);
-        // Also pause if entries were left out: they did not fit, even though the limit is not reached.
-        applyPaused = applyingBytes >= maxApplyingBytes || applying < maxAppliableIndex();
+        // Also stop if entries were left out: they did not fit, even though the limit is not reached.
+        applyLimitReached = applyingBytes >= maxApplyingBytes || applying < maxAppliableIndex();
     }
 
     /**
@@ -375,7 +379,7 @@ public final class RaftLog {
         applied = index;
         applying = Math.max(applying, index);
         applyingBytes = Math.max(0, applyingBytes - bytes);
-        applyPaused = applyingBytes >= maxApplyingBytes;
+        applyLimitReached = applyingBytes >= maxApplyingBytes;
     }
 
     /** Whether a snapshot waits to be installed or is being installed. */

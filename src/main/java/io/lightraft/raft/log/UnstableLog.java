@@ -143,7 +143,7 @@ public final class UnstableLog {
             offsetInProgress = from;
             return;
         }
-        Invariant.check(from <= offset + entries.size(), "append at ", from, " leaves a gap behind ", lastIndex());
+        Invariant.check(from <= offset + entries.size(), "append at ", from, " leaves a gap after ", lastIndex());
         entries.subList((int) (from - offset), entries.size()).clear();
         entries.addAll(more);
         offsetInProgress = Math.min(offsetInProgress, from);

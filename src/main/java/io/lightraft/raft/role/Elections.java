@@ -115,7 +115,7 @@ public final class Elections {
         if (grant) {
             state.grantVote(request.from());
         } else {
-            tellCommit(request.from(), request.lastLogIndex());
+            sendCommitted(request.from(), request.lastLogIndex());
         }
     }
 
@@ -127,7 +127,7 @@ public final class Elections {
         long term = grant ? request.term() : state.term();
         state.outbox.send(new RequestPreVoteResponse(state.id(), request.from(), term, !grant));
         if (!grant) {
-            tellCommit(request.from(), request.lastLogIndex());
+            sendCommitted(request.from(), request.lastLogIndex());
         }
     }
 
@@ -136,7 +136,7 @@ public final class Elections {
      * still refuses its vote to a shorter log. A candidate that needs this vote does not know that the removal is
      * committed. Telling it ends the deadlock: it applies the removal, and no longer needs the vote.
      */
-    private void tellCommit(long candidate, long candidateLastIndex) {
+    private void sendCommitted(long candidate, long candidateLastIndex) {
         Progress self = state.tracker.progress(state.id());
         long index = Math.min(state.log.committed(), candidateLastIndex);
         long term = state.log.termAt(index);
@@ -147,9 +147,9 @@ public final class Elections {
     }
 
     /** Advances the commit index. If that commits a membership change, a campaign under the old configuration ends. */
-    public void onCommitted(Message.Committed told) {
+    public void onCommitted(Message.Committed message) {
         boolean campaigning = state.role() == Role.CANDIDATE || state.role() == Role.PRE_CANDIDATE;
-        if (state.log.learnCommit(told.index(), told.logTerm()) && campaigning && hasUnappliedConfChange()) {
+        if (state.log.learnCommit(message.index(), message.logTerm()) && campaigning && hasUnappliedConfChange()) {
             state.becomeFollower(state.term(), 0, "members-change");
         }
     }

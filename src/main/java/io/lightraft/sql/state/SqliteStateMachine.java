@@ -167,7 +167,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     }
 
     @Override
-    public String mathematics() {
+    public String mathFingerprint() {
         try {
             return MathFingerprint.ofThisMachine();
         } catch (SQLException e) {

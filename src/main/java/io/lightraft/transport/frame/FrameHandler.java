@@ -37,16 +37,16 @@ public interface FrameHandler {
     }
 
     /** A fingerprint of how this node's machine computes sin(), exp() and so on, for its peers; empty for none. */
-    default String mathematics() {
+    default String mathFingerprint() {
         return "";
     }
 
     /**
-     * Receives a peer's {@link #mathematics() fingerprint} when it opens a stream; called after {@link #opened}.
+     * Receives a peer's {@link #mathFingerprint() fingerprint} when it opens a stream; called after {@link #opened}.
      *
      * @param fingerprint empty for a release that doesn't send one
      */
-    default void mathematics(long peer, String fingerprint) {}
+    default void mathFingerprintReceived(long peer, String fingerprint) {}
 
     /** How far this node has applied the log. */
     default long appliedIndex() {
@@ -54,7 +54,7 @@ public interface FrameHandler {
     }
 
     /** An unknown node that has data tried to connect, and was refused. */
-    default void unknownNode(long node) {}
+    default void unknownNode(long raftId) {}
 
     /**
      * A peer has refused this node because, as far as the peer knows, it is not a member. Called at each attempt.

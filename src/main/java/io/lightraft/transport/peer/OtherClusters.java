@@ -25,13 +25,13 @@ public final class OtherClusters {
     }
 
     /** Notes that the node with this raft id has called, and has the data of another cluster. */
-    public void called(long node) {
-        lastCalls.put(node, nanoTime.getAsLong());
+    public void called(long raftId) {
+        lastCalls.put(raftId, nanoTime.getAsLong());
     }
 
     /** Notes that the node with this raft id has called, and has this cluster's data or no data. */
-    public void calledFromOwnCluster(long node) {
-        lastCalls.remove(node);
+    public void calledFromOwnCluster(long raftId) {
+        lastCalls.remove(raftId);
     }
 
     /** The warning for operators; null when there is none. */

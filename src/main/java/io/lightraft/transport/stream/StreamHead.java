@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     microseconds, so the order normally holds across restarts, too
  * @param incarnation identifies one run of the sending process
  * @param newestRules see {@link FrameHandler#opened}
- * @param mathematics see {@link FrameHandler#mathematics(long, String)}
+ * @param mathFingerprint see {@link FrameHandler#mathFingerprintReceived}
  */
 public record StreamHead(
         String clusterName,
@@ -37,7 +37,7 @@ public record StreamHead(
         UUID incarnation,
         String softwareVersion,
         int newestRules,
-        String mathematics) {
+        String mathFingerprint) {
 
     public static final String PATH = "/raft/stream";
     /** The version of the line format. Raised with every change that an older node would misread. */
@@ -52,7 +52,7 @@ public record StreamHead(
     private static final String INCARNATION = "Lightraft-Incarnation";
     private static final String SOFTWARE = "Lightraft-Software";
     private static final String NEWEST_RULES = "Lightraft-Semantics";
-    private static final String MATHEMATICS = "Lightraft-Mathematics";
+    private static final String MATH_FINGERPRINT = "Lightraft-Mathematics";
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{1,16}");
 
     public Map<String, String> toHeaders() {
@@ -66,8 +66,8 @@ public record StreamHead(
         headers.put(INCARNATION, incarnation.toString());
         headers.put(SOFTWARE, encode(softwareVersion));
         headers.put(NEWEST_RULES, Integer.toString(newestRules));
-        if (!mathematics.isEmpty()) {
-            headers.put(MATHEMATICS, mathematics);
+        if (!mathFingerprint.isEmpty()) {
+            headers.put(MATH_FINGERPRINT, mathFingerprint);
         }
         return headers;
     }
@@ -91,14 +91,14 @@ public record StreamHead(
                     UUID.fromString(required(header, INCARNATION)),
                     decode(required(header, SOFTWARE)),
                     header.apply(NEWEST_RULES) == null ? 0 : Integer.parseInt(required(header, NEWEST_RULES)),
-                    fingerprint(header.apply(MATHEMATICS)));
+                    fingerprint(header.apply(MATH_FINGERPRINT)));
         } catch (IllegalArgumentException e) {
             throw malformed("a number, UUID or encoded name");
         }
     }
 
-    private static String fingerprint(@Nullable String told) {
-        return told != null && FINGERPRINT.matcher(told).matches() ? told : "";
+    private static String fingerprint(@Nullable String value) {
+        return value != null && FINGERPRINT.matcher(value).matches() ? value : "";
     }
 
     /** Checks the protocol version of a stream, or of a single request. */

@@ -186,7 +186,7 @@ final class StreamSender {
                 config.incarnation(),
                 config.softwareVersion(),
                 handler.newestRules(),
-                handler.mathematics());
+                handler.mathFingerprint());
         try {
             Request.Builder request = new Request.Builder()
                     .url(peer.url(StreamHead.PATH))

@@ -12,8 +12,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class DiskSpaceTests {
 
-    private final List<String> told = new ArrayList<>();
-    private final DiskSpace disk = new DiskSpace((shortage, standsStill) -> told.add(shortage + " " + standsStill));
+    private final List<String> reported = new ArrayList<>();
+    private final DiskSpace disk = new DiskSpace((shortage, workerWaits) -> reported.add(shortage + " " + workerWaits));
 
     @Test
     void aWorkerThatTriesAgainAndAgainFillsNoLog(CapturedOutput log) {
@@ -23,13 +23,13 @@ class DiskSpaceTests {
             disk.low(null);
         }
         assertThat(log).doesNotContain("takes writes").doesNotContain("takes no writes");
-        assertThat(told).containsExactly("no room to apply entry 7 true");
+        assertThat(reported).containsExactly("no room to apply entry 7 true");
 
         disk.low("disk full");
         disk.diskSpaceFound();
         assertThat(log).containsOnlyOnce("disk full. While it leads, this node takes no writes");
         disk.low(null);
         assertThat(log).containsOnlyOnce("there is room on the disk again");
-        assertThat(told).containsExactly("no room to apply entry 7 true", "disk full false", "null false");
+        assertThat(reported).containsExactly("no room to apply entry 7 true", "disk full false", "null false");
     }
 }

@@ -27,10 +27,10 @@ class NodeHealthTests {
 
     @Test
     void aStandstillOfWeeksIsStillALongOne() {
-        health.standsStill("entry 7 can't be applied");
+        health.setStuckReason("entry 7 can't be applied");
         for (int day = 1; day <= 60; day++) {
             health.tick();
-            assertThat(health.standsStillForLong()).as("on day %d", day).isTrue();
+            assertThat(health.isLongStandstill()).as("on day %d", day).isTrue();
         }
     }
 

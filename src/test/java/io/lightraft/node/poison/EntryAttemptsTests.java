@@ -23,8 +23,8 @@ class EntryAttemptsTests {
         return new EntryAttempts(new AttemptFiles(SnapshotFiles.open(directory), logEnd, boot), logEnd);
     }
 
-    private static @Nullable Remedy outlook(@Nullable StuckEntry standing) {
-        return standing == null ? null : standing.outlook();
+    private static @Nullable Remedy remedy(@Nullable StuckEntry stuck) {
+        return stuck == null ? null : stuck.remedy();
     }
 
     @Test
@@ -33,11 +33,11 @@ class EntryAttemptsTests {
         assertThat(start(17, "boot").begin(17)).isNull(); // and the process ends
 
         EntryAttempts second = start(17, "boot");
-        assertThat(outlook(second.begin(17))).as("first it asks the others").isEqualTo(Remedy.TRIES_AGAIN);
+        assertThat(remedy(second.begin(17))).as("first it asks the others").isEqualTo(Remedy.TRIES_AGAIN);
         assertThat(second.begin(17)).isNull();
 
-        assertThat(outlook(start(17, "boot").begin(17))).isEqualTo(Remedy.GIVEN_UP);
-        assertThat(outlook(start(17, "boot").begin(17))).isEqualTo(Remedy.GIVEN_UP);
+        assertThat(remedy(start(17, "boot").begin(17))).isEqualTo(Remedy.GIVEN_UP);
+        assertThat(remedy(start(17, "boot").begin(17))).isEqualTo(Remedy.GIVEN_UP);
     }
 
     @Test
@@ -45,27 +45,27 @@ class EntryAttemptsTests {
         start(10, "boot");
         EntryAttempts attempts = start(17, "boot");
         assertThat(attempts.begin(17)).isNull();
-        assertThat(outlook(attempts.failed(17, "no memory"))).isEqualTo(Remedy.TRIES_AGAIN);
+        assertThat(remedy(attempts.failed(17, "no memory"))).isEqualTo(Remedy.TRIES_AGAIN);
         assertThat(attempts.begin(17)).isNull();
-        assertThat(outlook(attempts.failed(17, "no memory"))).isEqualTo(Remedy.GIVEN_UP);
+        assertThat(remedy(attempts.failed(17, "no memory"))).isEqualTo(Remedy.GIVEN_UP);
     }
 
     @Test
     void whatTheLogHeldWhenTheMachineWasStartedIsGivenUpByAnOperatorOnly() throws IOException {
         start(10, "boot");
         EntryAttempts attempts = start(17, "next-boot");
-        assertThat(outlook(attempts.exhausted(17, "it ends", false))).isEqualTo(Remedy.IN_DOUBT);
-        assertThat(outlook(attempts.exhausted(17, "it ends", true))).isEqualTo(Remedy.GIVEN_UP);
-        assertThat(outlook(attempts.exhausted(18, "it ends", false))).isEqualTo(Remedy.GIVEN_UP);
+        assertThat(remedy(attempts.exhausted(17, "it ends", false))).isEqualTo(Remedy.IN_DOUBT);
+        assertThat(remedy(attempts.exhausted(17, "it ends", true))).isEqualTo(Remedy.GIVEN_UP);
+        assertThat(remedy(attempts.exhausted(18, "it ends", false))).isEqualTo(Remedy.GIVEN_UP);
     }
 
     @Test
     void anEntryThatIsGivenUpAheadIsNotAppliedWithOthersWhenItComes() throws IOException {
         EntryAttempts attempts = start(10, "boot");
         assertThat(attempts.isAlone(17)).isFalse();
-        assertThat(outlook(attempts.giveUpAhead(17, 12, false))).isEqualTo(Remedy.GIVEN_UP_AHEAD);
+        assertThat(remedy(attempts.giveUpAhead(17, 12, false))).isEqualTo(Remedy.GIVEN_UP_AHEAD);
         assertThat(attempts.isAlone(17)).isTrue();
-        assertThat(outlook(attempts.begin(17))).isEqualTo(Remedy.GIVEN_UP);
+        assertThat(remedy(attempts.begin(17))).isEqualTo(Remedy.GIVEN_UP);
         assertThat(attempts.giveUpAhead(20, 12, true))
                 .as("another promise while one is owed")
                 .isNull();
@@ -76,16 +76,16 @@ class EntryAttemptsTests {
     @Test
     void aPromiseIsKeptWhereAnEarlierEntryFailsForGood() throws IOException {
         EntryAttempts attempts = start(10, "boot");
-        assertThat(outlook(attempts.giveUpAhead(17, 12, false))).isEqualTo(Remedy.GIVEN_UP_AHEAD);
+        assertThat(remedy(attempts.giveUpAhead(17, 12, false))).isEqualTo(Remedy.GIVEN_UP_AHEAD);
         assertThat(attempts.begin(15)).isNull();
-        assertThat(outlook(attempts.failed(15, "no memory"))).isEqualTo(Remedy.TRIES_AGAIN);
+        assertThat(remedy(attempts.failed(15, "no memory"))).isEqualTo(Remedy.TRIES_AGAIN);
         assertThat(attempts.begin(15)).isNull();
-        assertThat(outlook(attempts.failed(15, "no memory")))
+        assertThat(remedy(attempts.failed(15, "no memory")))
                 .as("those who stand at 17 have it, and one gives this node its state")
                 .isEqualTo(Remedy.IN_DOUBT);
-        assertThat(outlook(attempts.exhausted(15, "no memory", true))).isEqualTo(Remedy.IN_DOUBT);
-        assertThat(outlook(attempts.begin(17))).isEqualTo(Remedy.GIVEN_UP);
-        assertThat(outlook(start(17, "boot").begin(17))).isEqualTo(Remedy.GIVEN_UP);
+        assertThat(remedy(attempts.exhausted(15, "no memory", true))).isEqualTo(Remedy.IN_DOUBT);
+        assertThat(remedy(attempts.begin(17))).isEqualTo(Remedy.GIVEN_UP);
+        assertThat(remedy(start(17, "boot").begin(17))).isEqualTo(Remedy.GIVEN_UP);
     }
 
     @Test
@@ -93,7 +93,7 @@ class EntryAttemptsTests {
         EntryAttempts attempts = start(10, "boot");
         Files.createDirectory(directory.resolve(SnapshotFiles.GIVEN_UP)); // as on a full disk
         assertThat(attempts.giveUpAhead(17, 12, false)).isNull();
-        assertThat(outlook(attempts.exhausted(17, "no memory", false))).isEqualTo(Remedy.TRIES_AGAIN);
+        assertThat(remedy(attempts.exhausted(17, "no memory", false))).isEqualTo(Remedy.TRIES_AGAIN);
     }
 
     @Test

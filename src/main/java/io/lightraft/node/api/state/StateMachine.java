@@ -59,7 +59,7 @@ public interface StateMachine<R> {
      * Returns a fingerprint of how this machine computes sin() and similar functions, or an empty string if there is
      * none. Another machine may get different digits.
      */
-    default String mathematics() {
+    default String mathFingerprint() {
         return "";
     }
 
