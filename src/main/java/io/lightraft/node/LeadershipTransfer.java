@@ -6,8 +6,6 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.RaftIds;
 import io.lightraft.raft.api.Role;
-import java.util.Comparator;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +36,7 @@ final class LeadershipTransfer {
             answer.completeExceptionally(new ReplicaException.NoLeader("this node does not lead. Ask the leader."));
             return;
         }
-        long successor = to == 0 ? furthest() : to;
+        long successor = to == 0 ? bestSuccessor() : to;
         if (to != 0 && !raft.confState().voters().contains(to)) {
             answer.completeExceptionally(new ReplicaException.Rejected(
                     "node " + RaftIds.node(to) + " is no voter. See " + HowTo.SEE_MEMBERS + "."));
@@ -58,14 +56,10 @@ final class LeadershipTransfer {
         }
     }
 
-    private long furthest() {
-        return raft.peers().entrySet().stream()
-                .filter(peer -> peer.getKey() != raft.id())
-                .filter(peer -> raft.confState().voters().contains(peer.getKey()))
-                .filter(peer -> peer.getValue().recentActive() && connected.test(peer.getKey()))
-                .max(Comparator.comparingLong(peer -> peer.getValue().matchIndex()))
-                .map(Map.Entry::getKey)
-                .orElse(0L);
+    private long bestSuccessor() {
+        return raft.mostUpToDate(raft.confState().voters().stream()
+                .filter(id -> id != raft.id() && connected.test(id))
+                .toList());
     }
 
     /** Answers the caller once the transfer has succeeded or failed. Called in each turn of the loop. */

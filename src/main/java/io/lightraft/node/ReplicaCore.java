@@ -398,7 +398,7 @@ public final class ReplicaCore<R> {
             upgrade.raiseIfAllKnow();
         }
         if (isEvery(CLOCK_REPORT_INTERVAL_MILLIS)) {
-            clocks.sendClock(others());
+            clocks.sendClock(raft.otherMembers());
         }
         failover.tick();
     }
@@ -444,12 +444,6 @@ public final class ReplicaCore<R> {
     }
 
     private void sendToOthers(Frame frame) {
-        others().forEach(id -> effects.send(id, frame));
-    }
-
-    private List<Long> others() {
-        return raft.confState().members().stream()
-                .filter(id -> id != config.raftId())
-                .toList();
+        raft.otherMembers().forEach(id -> effects.send(id, frame));
     }
 }

@@ -6,6 +6,7 @@ import io.lightraft.raft.Raft;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +46,7 @@ final class RulesUpgrade<R> {
 
     /** Proposes a newer version if all members know it. Call it regularly on the leader. */
     void raiseIfAllKnow() {
-        int known = knownToAll();
+        int known = newestVersions().min().orElse(0);
         int inForce = rules.inForce().getAsInt();
         boolean isNew = rules.isNew().getAsBoolean();
         if (underWay || !isNew && (known <= inForce || !allowed.test(known))) {
@@ -57,25 +58,20 @@ final class RulesUpgrade<R> {
         underWay = true;
         CompletableFuture<R> raised = new CompletableFuture<>();
         raised.whenComplete((result, failure) -> underWay = false);
-        propose.accept(rules.raise().apply(isNew ? leastKnown() : known), raised);
+        propose.accept(rules.raise().apply(isNew ? knownToAllThatReported() : known), raised);
     }
 
     /**
      * Returns the newest version known to all members that have reported one. A new cluster may start while a node is
      * missing.
      */
-    private int leastKnown() {
-        return raft.confState().members().stream()
-                .mapToInt(id -> id == raft.id() ? rules.newest() : contacts.newestRules(id))
-                .filter(version -> version > 0)
-                .min()
-                .orElse(rules.newest());
+    private int knownToAllThatReported() {
+        return newestVersions().filter(version -> version > 0).min().orElse(rules.newest());
     }
 
-    private int knownToAll() {
+    /** The newest version that each member knows; 0 for one that has not reported it. */
+    private IntStream newestVersions() {
         return raft.confState().members().stream()
-                .mapToInt(id -> id == raft.id() ? rules.newest() : contacts.newestRules(id))
-                .min()
-                .orElse(0);
+                .mapToInt(id -> id == raft.id() ? rules.newest() : contacts.newestRules(id));
     }
 }

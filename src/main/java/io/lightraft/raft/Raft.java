@@ -292,6 +292,21 @@ public final class Raft {
         return state.tracker.confState();
     }
 
+    /** Whether a change of the members is under way in which both the old and the new voters must agree. */
+    public boolean isJoint() {
+        return state.tracker.voters().isJoint();
+    }
+
+    /** Returns the ids of all members but this node, ascending. */
+    public List<Long> otherMembers() {
+        return confState().members().stream().filter(member -> member != id()).toList();
+    }
+
+    /** On a leader: returns the recently active candidate that has most of the log, or 0 if none is active. */
+    public long mostUpToDate(List<Long> candidates) {
+        return state.tracker.mostUpToDate(candidates, 0);
+    }
+
     /** Returns the status of all members by id, this node included. Empty unless this node leads. */
     public SortedMap<Long, PeerStatus> peers() {
         SortedMap<Long, PeerStatus> peers = new TreeMap<>();

@@ -115,10 +115,6 @@ public final class MembershipChanges {
         return ownTermCommitted.getAsBoolean() && raft.isFreeForConfChange();
     }
 
-    private boolean isJoint() {
-        return !raft.confState().votersOutgoing().isEmpty();
-    }
-
     /** Appends the next change that the request needs, if there is one and it can be appended now. */
     private void proceed(PendingRequest request) {
         if (request.index != 0 || !isFree()) {
@@ -177,7 +173,7 @@ public final class MembershipChanges {
                     request,
                     new ReplicaException.NoLeader(
                             "the leader changed before the change was committed. Nothing was done; ask again."));
-        } else if (!isJoint()) {
+        } else if (!raft.isJoint()) {
             finish(request, null);
         }
     }

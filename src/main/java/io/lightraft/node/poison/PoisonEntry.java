@@ -148,7 +148,7 @@ public final class PoisonEntry {
     /** Called when the apply worker is stuck at an entry. The worker drops all entries until it is told to resume. */
     public void onStuck(StuckEntry newStuck) {
         if (newStuck.remedy() == Remedy.GIVEN_UP_AHEAD) {
-            others().stream()
+            raft.otherMembers().stream()
                     .filter(this::understands)
                     .forEach(peer -> sendFate(peer, newStuck.index(), Fate.GIVEN_UP, null));
             return;
@@ -166,7 +166,7 @@ public final class PoisonEntry {
         raft.applyAgain();
         raft.pauseApplying(true);
         ticksToReport = 0;
-        ticksToRetry = (others().isEmpty() ? RETRY_MILLIS : LISTEN_MILLIS) / tickMillis;
+        ticksToRetry = (raft.otherMembers().isEmpty() ? RETRY_MILLIS : LISTEN_MILLIS) / tickMillis;
         promising = false;
         describe();
     }
@@ -185,7 +185,7 @@ public final class PoisonEntry {
                         contacts.isBlank(report.getKey()) || !isPromise(report.getValue()) && !isPresent(report.getKey()));
         if (--ticksToReport <= 0) {
             ticksToReport = REPORT_INTERVAL_MILLIS / tickMillis;
-            others().stream()
+            raft.otherMembers().stream()
                     .filter(this::understands)
                     .forEach(peer -> sendFate(peer, now.index(), isGivenUp() ? Fate.GIVEN_UP : Fate.STUCK, missing));
             describe();
@@ -274,7 +274,7 @@ public final class PoisonEntry {
                     ? "this node does not stand still at an entry."
                     : "this node stands at the entry at index " + index() + ", not " + index + ".";
         }
-        Set<Long> unnamed = new TreeSet<>(others());
+        Set<Long> unnamed = new TreeSet<>(raft.otherMembers());
         unnamed.removeAll(absent);
         unnamed.removeAll(fates.keySet());
         List<Long> present =
@@ -320,7 +320,7 @@ public final class PoisonEntry {
      * Whether every member has failed at the entry. Then no single node is to blame, and one attempt each is enough.
      */
     private boolean doAllFail() {
-        List<Long> others = others();
+        List<Long> others = raft.otherMembers();
         return !others.isEmpty()
                 && others.stream().allMatch(id -> fates.containsKey(id) && fates.get(id) != Fate.APPLIED);
     }
@@ -392,14 +392,10 @@ public final class PoisonEntry {
 
     /** Returns the other members that have not given the entry up yet, except those declared missing. */
     private Set<Long> membersNotGivenUp() {
-        return others().stream()
+        return raft.otherMembers().stream()
                 .filter(id -> !isPromise(fates.get(id)))
                 .filter(id -> missing == null || !missing.contains(id))
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private List<Long> others() {
-        return raft.confState().members().stream().filter(id -> id != raft.id()).toList();
     }
 
     private boolean understands(long peer) {

@@ -11,6 +11,8 @@ import io.lightraft.raft.log.RaftLog;
 import io.lightraft.raft.tracker.Progress;
 import io.lightraft.raft.tracker.ProgressState;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /**
  * The leader of one term: replicates and commits entries (Raft §5.3, §5.4), confirms reads (thesis §6.4), and transfers its
@@ -77,7 +79,7 @@ final class Leader extends RoleBehaviour {
      */
     private void transferIfNoVoter() {
         if (transferee == 0 && !state.tracker.voters().contains(state.id())) {
-            transferLeadership(furthestVoter(0));
+            transferLeadership(mostUpToDateVoter(0));
         }
     }
 
@@ -227,7 +229,7 @@ final class Leader extends RoleBehaviour {
         if (state.tracker.voters().isOnly(state.id())) {
             return; // No other node can lead.
         }
-        long successor = furthestVoter(state.log.committed());
+        long successor = mostUpToDateVoter(state.log.committed());
         if (successor != 0) {
             state.outbox.send(new Message.TimeoutNow(state.id(), successor, state.term()));
         }
@@ -235,17 +237,10 @@ final class Leader extends RoleBehaviour {
     }
 
     /** Returns the recently active voter with the highest match index, or 0 if none has reached {@code leastIndex}. */
-    private long furthestVoter(long leastIndex) {
-        long furthestId = 0;
-        long furthest = leastIndex;
-        for (long id : state.tracker.voters().ids()) {
-            Progress peer = state.tracker.progress(id);
-            if (id != state.id() && peer != null && peer.isRecentActive() && peer.matchIndex() >= furthest) {
-                furthest = peer.matchIndex();
-                furthestId = id;
-            }
-        }
-        return furthestId;
+    private long mostUpToDateVoter(long leastIndex) {
+        NavigableSet<Long> others = new TreeSet<>(state.tracker.voters().ids());
+        others.remove(state.id());
+        return state.tracker.mostUpToDate(others.descendingSet(), leastIndex);
     }
 
     @Override

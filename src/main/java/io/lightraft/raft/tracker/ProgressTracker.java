@@ -3,6 +3,7 @@ package io.lightraft.raft.tracker;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.quorum.JointConfig;
 import io.lightraft.raft.quorum.VoteResult;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -53,6 +54,23 @@ public final class ProgressTracker {
      */
     public Progress newMember(long lastIndex) {
         return newProgress(Math.max(lastIndex, 1), true);
+    }
+
+    /**
+     * Returns the recently active candidate with the highest match index, the first of several. Returns 0 if none has
+     * reached {@code leastIndex}.
+     */
+    public long mostUpToDate(Collection<Long> candidates, long leastIndex) {
+        long best = 0;
+        long indexToBeat = leastIndex - 1;
+        for (long id : candidates) {
+            Progress peer = progress.get(id);
+            if (peer != null && peer.isRecentActive() && peer.matchIndex() > indexToBeat) {
+                best = id;
+                indexToBeat = peer.matchIndex();
+            }
+        }
+        return best;
     }
 
     public ConfState confState() {
