@@ -60,6 +60,7 @@ class SealedTypesTests {
                 "Guarded", "if (t instanceof A a && a.isLate()) {} else if (t instanceof B) {}",
                 "Closed", "if (t instanceof A) {} else if (t instanceof B) {} else { throw new Error(); }",
                 "OrNull", "if (t instanceof A) {} else if (t instanceof B) {} else if (t != null) throw new Error();",
+                "Returns", "if (t instanceof A) return; else if (t instanceof B) return; throw new Error();",
                 "FewKinds", "if (t instanceof A) {}");
         for (Map.Entry<String, String> chain : chains.entrySet()) {
             String source = """
@@ -136,9 +137,19 @@ class SealedTypesTests {
 
         private final CompilationUnitTree source;
         private final Set<IfTree> seen = new HashSet<>();
+        private final Set<StatementTree> beforeAThrow = new HashSet<>();
 
         Chains(CompilationUnitTree source) {
             this.source = source;
+        }
+
+        @Override
+        public @Nullable Void visitBlock(BlockTree block, @Nullable Void none) {
+            List<? extends StatementTree> statements = block.getStatements();
+            if (statements.size() > 1 && endsInThrow(block)) {
+                beforeAThrow.add(statements.get(statements.size() - 2));
+            }
+            return super.visitBlock(block, none);
         }
 
         @Override
@@ -154,6 +165,7 @@ class SealedTypesTests {
                 closed = next == null ? tests.isEmpty() && endsInThrow(link.getThenStatement()) : endsInThrow(next);
             }
             if (!closed
+                    && !(next == null && beforeAThrow.contains(first))
                     && sealedTypes.stream()
                             .anyMatch(kinds -> kinds.containsAll(named) && named.size() * 2 > kinds.size())) {
                 openChains.add(Path.of(source.getSourceFile().getName()).getFileName() + ": " + named);
