@@ -36,12 +36,15 @@ class ArchitectureTests {
     private static final String PROJECT = "io.lightraft";
     private static final String ROOT = PROJECT + ".";
 
-    /** All may know it but the Raft core, which gives no advice. */
-    private static final String ADVICE = "advice";
+    /** All may know them but the Raft core, which gives no advice and has ids of its own. */
+    private static final Set<String> COMMON = Set.of("advice", "id");
+
+    private static final Set<String> KNOW_NO_COMMON = Set.of("raft", "id");
 
     /** What the classes of a package, and of those within it, may know of the others. */
     private static final Map<String, Set<String>> KNOWN = Map.ofEntries(
-            entry(ADVICE, Set.of()),
+            entry("advice", Set.of("id")),
+            entry("id", Set.of()),
             entry("raft", Set.of()),
             entry("tls", Set.of()),
             entry("tomcat", Set.of()),
@@ -82,7 +85,7 @@ class ArchitectureTests {
                         String other = part(dependency.getTargetClass());
                         if (dependency.getTargetClass().getPackageName().startsWith(PROJECT)
                                 && !other.equals(subject)
-                                && (!other.equals(ADVICE) || subject.equals("raft"))
+                                && (!COMMON.contains(other) || KNOW_NO_COMMON.contains(subject))
                                 && !known.contains(other)) {
                             events.add(violated(type, dependency.getDescription()));
                         }

@@ -1,5 +1,6 @@
 package io.lightraft.advice;
 
+import io.lightraft.id.NodeId;
 import java.util.List;
 
 /**
@@ -34,10 +35,10 @@ public enum HowTo {
     }
 
     /**
-     * Formats node indexes for the JSON body of an advised call: a list, or a string for an actuator, which accepts no
+     * Formats node ids for the JSON body of an advised call: a list, or a string for an actuator, which accepts no
      * lists.
      */
-    public static String json(List<Integer> nodes) {
+    public static String json(List<NodeId> nodes) {
         return IN_APPLICATION ? "\"" + nodes.toString().replaceAll("[\\[\\] ]", "") + "\"" : nodes.toString();
     }
 

@@ -26,7 +26,7 @@ class AccessConfiguration {
 
     @Bean
     CertificateWatch certificateWatch(NodeConfig node, @Nullable Tls clientTls, @Nullable Tls peerTls) {
-        return new CertificateWatch(node.index(), clientTls, peerTls);
+        return new CertificateWatch(node.id(), clientTls, peerTls);
     }
 
     @Bean

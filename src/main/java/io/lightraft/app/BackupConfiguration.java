@@ -9,7 +9,6 @@ import io.lightraft.config.ClusterConfig;
 import io.lightraft.config.NodeConfig;
 import io.lightraft.config.StartupException;
 import io.lightraft.node.Replica;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.storage.DurableLog;
@@ -56,11 +55,11 @@ class BackupConfiguration {
                         cluster.initialLimits()),
                 place(config),
                 cluster.name(),
-                node.index(),
+                node.id(),
                 replica,
                 stateMachine,
                 durableLog,
-                (peer, json, timeout) -> transport.call(RaftIds.of(peer), ContinuousBackup.REPORT_PATH, json, timeout),
+                (peer, json, timeout) -> transport.call(peer, ContinuousBackup.REPORT_PATH, json, timeout),
                 cluster.driver().snapshots(node.index()));
     }
 

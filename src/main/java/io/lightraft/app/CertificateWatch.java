@@ -1,5 +1,6 @@
 package io.lightraft.app;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.RepeatedTask;
 import io.lightraft.tls.Tls;
@@ -31,7 +32,7 @@ public final class CertificateWatch implements AutoCloseable {
     /** The days that each certificate had left at the last warning. */
     private final Map<Validity, Long> warnedOf = new ConcurrentHashMap<>();
 
-    CertificateWatch(int nodeId, @Nullable Tls clientTls, @Nullable Tls peerTls) {
+    CertificateWatch(NodeId nodeId, @Nullable Tls clientTls, @Nullable Tls peerTls) {
         if (clientTls != null && !clientTls.validities().isEmpty()) {
             ports.put("client", clientTls);
         }

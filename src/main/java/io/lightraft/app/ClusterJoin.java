@@ -62,7 +62,7 @@ final class ClusterJoin {
         this.status = status;
         this.client = client;
         this.password = password;
-        this.thread = new DaemonThreads(node.index(), "join").newThread(this::run);
+        this.thread = new DaemonThreads(node.id(), "join").newThread(this::run);
     }
 
     void start() {
@@ -91,7 +91,7 @@ final class ClusterJoin {
 
     private void askAnyMember() throws InterruptedException {
         for (Member other : cluster.members()) {
-            if (other.nodeId() != self.nodeId() && ask(other)) {
+            if (!other.nodeId().equals(self.nodeId()) && ask(other)) {
                 return;
             }
         }
@@ -113,7 +113,7 @@ final class ClusterJoin {
                 return false;
             }
             if (members.valueStream()
-                    .anyMatch(member -> member.path("id").asString().equals(Integer.toString(self.nodeId())))) {
+                    .anyMatch(member -> member.path("id").asString().equals(self.nodeId().toString()))) {
                 return true;
             }
             HttpResponse<String> added = send(request(other, "/admin/members")

@@ -7,7 +7,6 @@ import io.lightraft.config.NodeConfig;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.health.Quarantine;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.server.console.ClusterView;
 import io.lightraft.server.console.NodeAnswers;
 import io.lightraft.server.console.NodeQuestions;
@@ -84,8 +83,8 @@ class ConsoleConfiguration {
     @Bean
     NodeAnswers nodeAnswers(
             NodeConfig node, Supplier<ReplicaStatus> status, HttpTransport transport, NodeQuestions questions) {
-        PeerCalls peers = (peer, json, timeout) -> transport.call(RaftIds.of(peer), NodeQuestions.PATH, json, timeout);
-        return new NodeAnswers(node.index(), status, peers, questions);
+        PeerCalls peers = (peer, json, timeout) -> transport.call(peer, NodeQuestions.PATH, json, timeout);
+        return new NodeAnswers(node.id(), status, peers, questions);
     }
 
     @Bean

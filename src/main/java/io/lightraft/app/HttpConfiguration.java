@@ -67,7 +67,7 @@ class HttpConfiguration {
             BodyReader bodies,
             ClientWatch clients,
             NodeClient nodes) {
-        return new HranaApi(node.index(), database, status, bodies, clients, nodes);
+        return new HranaApi(node.id(), database, status, bodies, clients, nodes);
     }
 
     @Bean
@@ -85,7 +85,7 @@ class HttpConfiguration {
 
     private static @Nullable Long freeBytes(ClusterState.Node member, NodeConfig self) {
         NodeReport report = member.report();
-        return report == null || member.nodeId() == self.index() ? null : Long.valueOf(report.diskFreeBytes());
+        return report == null || member.nodeId().equals(self.id()) ? null : Long.valueOf(report.diskFreeBytes());
     }
 
     @Bean
@@ -108,6 +108,6 @@ class HttpConfiguration {
         routes.addAll(HttpApi.routes(database, status, bodies, clients, backups, loads));
         BrowserGuard guard = new BrowserGuard(cluster.http().allowedOrigins(), cluster.httpHosts(), status);
         return new HttpListener(
-                node.http().host(), node.http().port(), node.index(), guard, login, clients, routes, clientTls);
+                node.http().host(), node.http().port(), node.id(), guard, login, clients, routes, clientTls);
     }
 }

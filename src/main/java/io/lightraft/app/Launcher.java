@@ -9,6 +9,7 @@ import io.lightraft.config.ClusterConfig;
 import io.lightraft.config.ConfigFile;
 import io.lightraft.config.NodeConfig;
 import io.lightraft.config.StartupException;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.console.ConsolePages;
@@ -227,7 +228,7 @@ public final class Launcher {
 
     /** Runs a startup step. If it fails, prints the reason and returns false. */
     private boolean succeeds(NodeConfig node, Runnable step) {
-        MDC.put("node", Integer.toString(node.index()));
+        MDC.put("node", node.id().toString());
         try {
             step.run();
             return true;
@@ -268,14 +269,14 @@ public final class Launcher {
     }
 
     private static Thread closer(Node node) {
-        int index = node.config().index();
+        NodeId id = node.config().id();
         Thread thread = new Thread(
                 () -> {
-                    MDC.put("node", Integer.toString(index));
+                    MDC.put("node", id.toString());
                     log.info("stopping");
                     node.stop();
                 },
-                "node-" + index + "-stop");
+                "node-" + id + "-stop");
         thread.setDaemon(true);
         return thread;
     }

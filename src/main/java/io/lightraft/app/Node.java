@@ -44,7 +44,7 @@ public final class Node {
             return;
         }
         String before = MDC.get("node");
-        MDC.put("node", Integer.toString(config.index()));
+        MDC.put("node", config.id().toString());
         AnnotationConfigApplicationContext starting = new AnnotationConfigApplicationContext();
         try {
             SqliteVersion.check();

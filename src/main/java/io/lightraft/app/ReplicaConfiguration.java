@@ -47,7 +47,7 @@ class ReplicaConfiguration {
             NodeOptions options) {
         RaftTimings timings = cluster.raft();
         ReplicaConfig config = ReplicaConfig.of(
-                node.index(),
+                node.id(),
                 cluster.members(),
                 timings.heartbeatIntervalMs(),
                 timings.electionTimeoutMs(),
@@ -70,7 +70,7 @@ class ReplicaConfiguration {
             SqliteStateMachine stateMachine,
             DurableLog log,
             HttpTransport transport) {
-        return new Snapshots(files, stateMachine, log, transport.snapshotSender(), node.index());
+        return new Snapshots(files, stateMachine, log, transport.snapshotSender(), node.id());
     }
 
     @Bean
@@ -83,7 +83,7 @@ class ReplicaConfiguration {
     DiskSpaceMonitor diskSpaceWatch(ClusterConfig cluster, NodeConfig node, Replica<List<StatementResult>> replica) {
         DriverConfig driver = cluster.driver();
         List<Path> disks = List.of(driver.log(node.index()), driver.directory());
-        return new DiskSpaceMonitor(node.index(), disks, driver.minFreeBytes(), replica::lost, replica::lowOnDisk);
+        return new DiskSpaceMonitor(node.id(), disks, driver.minFreeBytes(), replica::lost, replica::lowOnDisk);
     }
 
     /** Supplies this node's status to the HTTP interface and the actuator. */

@@ -5,7 +5,6 @@ import io.lightraft.config.NodeConfig;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.PeerCalls;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.RequestLog;
@@ -47,7 +46,7 @@ class SqlConfiguration {
     /** The threads for statements in transactions. They have their own pool, because they wait for each other. */
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService transactionThreads(NodeConfig node) {
-        return Executors.newCachedThreadPool(new DaemonThreads(node.index(), "transaction"));
+        return Executors.newCachedThreadPool(new DaemonThreads(node.id(), "transaction"));
     }
 
     @Bean
@@ -67,9 +66,9 @@ class SqlConfiguration {
             HttpTransport transport,
             ExecutorService transactionThreads) {
         PeerCalls peers =
-                (peer, json, timeout) -> transport.call(RaftIds.of(peer), PeerCallServlet.TRANSACTION, json, timeout);
+                (peer, json, timeout) -> transport.call(peer, PeerCallServlet.TRANSACTION, json, timeout);
         TransactionClient transactions =
-                new TransactionClient(node.index(), replica, server, peers, transactionThreads, readers);
+                new TransactionClient(node.id(), replica, server, peers, transactionThreads, readers);
         return new Database(
                 replica,
                 readers,

@@ -29,7 +29,7 @@ class StorageConfiguration {
 
     @Bean
     DurableLog durableLog(ClusterConfig cluster, NodeConfig node, NodeOptions options) {
-        LogIdentity identity = new LogIdentity(cluster.name(), Integer.toString(node.index()));
+        LogIdentity identity = new LogIdentity(cluster.name(), node.id().toString());
         // The log's cache only duplicates what is on disk, so it can shrink to fit a small heap.
         long cacheBytes = Math.min(DurableLogOptions.DEFAULTS.cacheBytes(), options.heapBytes() / CACHES_PER_HEAP);
         return DurableLog.open(

@@ -1,5 +1,6 @@
 package io.lightraft.config;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.HostPort;
 import io.lightraft.node.api.Member;
 
@@ -16,9 +17,13 @@ import io.lightraft.node.api.Member;
 public record NodeConfig(
         int index, HostPort client, HostPort rpc, HostPort http, HostPort advertisedRpc, HostPort advertisedHttp) {
 
+    public NodeId id() {
+        return NodeId.of(index);
+    }
+
     public Member member() {
         HostPort reachableClient = client.isWildcard() ? new HostPort(advertisedRpc.host(), client.port()) : client;
-        return new Member(index, text(reachableClient), text(advertisedRpc), text(advertisedHttp));
+        return new Member(id(), text(reachableClient), text(advertisedRpc), text(advertisedHttp));
     }
 
     /** Formats an address. Returns "" for a port that the node doesn't open, as in an embedded node. */

@@ -1,5 +1,6 @@
 package io.lightraft.embedded;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.Deadline;
@@ -56,7 +57,7 @@ final class ClusterGrowth implements AutoCloseable {
      * @param registry supplies the cluster's registry: short texts by name
      */
     ClusterGrowth(
-            int node,
+            NodeId node,
             Supplier<@Nullable Replica<?>> replica,
             List<Member> configured,
             Supplier<Map<String, String>> registry) {
@@ -81,14 +82,14 @@ final class ClusterGrowth implements AutoCloseable {
         if (schemaChanges()) {
             return;
         }
-        Map<Integer, Member> members = status.members().stream()
+        Map<NodeId, Member> members = status.members().stream()
                 .map(MemberStatus::member)
                 .collect(Collectors.toMap(Member::nodeId, member -> member));
         for (Member wanted : configured) {
             Member known = members.get(wanted.nodeId());
             boolean differs = known == null || !known.rpcAddress().equals(wanted.rpcAddress());
             if (differs
-                    && wanted.nodeId() != status.nodeId() // the leader's own address can't change
+                    && !wanted.nodeId().equals(status.nodeId()) // the leader's own address can't change
                     && !registry.get().containsKey(REMOVED + wanted.nodeId())) {
                 add(now, wanted);
                 return; // one at a time
@@ -129,7 +130,7 @@ final class ClusterGrowth implements AutoCloseable {
         if (status == null || status.role() != NodeRole.LEADER) {
             return false;
         }
-        Map<Integer, MemberStatus> members = status.members().stream()
+        Map<NodeId, MemberStatus> members = status.members().stream()
                 .collect(Collectors.toMap(member -> member.member().nodeId(), member -> member));
         return configured.stream()
                 .filter(wanted -> !registry.get().containsKey(REMOVED + wanted.nodeId()))

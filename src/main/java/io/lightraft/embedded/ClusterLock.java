@@ -1,6 +1,7 @@
 package io.lightraft.embedded;
 
 import io.lightraft.config.StartupException;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.RepeatedTask;
 import io.lightraft.node.api.ReplicaException;
@@ -39,7 +40,7 @@ final class ClusterLock {
 
     private record Silence(String text, long sinceBeat) {}
 
-    private final int node;
+    private final NodeId node;
     private final Supplier<Map<String, String>> registry;
     private final Registrar registrar;
     private final int beatMillis;
@@ -55,7 +56,7 @@ final class ClusterLock {
      * @param registry supplies the registry as this node knows it
      * @param beatMillis the time between heartbeats
      */
-    ClusterLock(int node, Supplier<Map<String, String>> registry, Registrar registrar, int beatMillis) {
+    ClusterLock(NodeId node, Supplier<Map<String, String>> registry, Registrar registrar, int beatMillis) {
         this.node = node;
         this.registry = registry;
         this.registrar = registrar;
@@ -117,11 +118,11 @@ final class ClusterLock {
         registrar.register(PREFIX + node, number + " " + ++beat, TIMEOUT);
     }
 
-    private Map<Integer, String> others() {
-        Map<Integer, String> others = new HashMap<>();
+    private Map<NodeId, String> others() {
+        Map<NodeId, String> others = new HashMap<>();
         registry.get().forEach((name, text) -> {
             if (name.startsWith(PREFIX) && !name.equals(PREFIX + node)) {
-                others.put(Integer.valueOf(name.substring(PREFIX.length())), text);
+                others.put(NodeId.of(Integer.parseInt(name.substring(PREFIX.length()))), text);
             }
         });
         return others;
@@ -136,10 +137,10 @@ final class ClusterLock {
     }
 
     private void acquire() {
-        Map<Integer, Silence> silent = new HashMap<>();
-        Integer told = null;
+        Map<NodeId, Silence> silent = new HashMap<>();
+        NodeId told = null;
         long written = System.nanoTime();
-        for (Integer before = before(silent); before != null; before = before(silent)) {
+        for (NodeId before = before(silent); before != null; before = before(silent)) {
             try {
                 Thread.sleep(POLL_MILLIS); // other threads of this instance need the same lock anyway
             } catch (InterruptedException e) {
@@ -168,15 +169,15 @@ final class ClusterLock {
     }
 
     /** Returns another live node that gets the lock before this one, or null if there is none. */
-    private @Nullable Integer before(Map<Integer, Silence> silent) {
-        for (Map.Entry<Integer, String> other : others().entrySet()) {
+    private @Nullable NodeId before(Map<NodeId, Silence> silent) {
+        for (Map.Entry<NodeId, String> other : others().entrySet()) {
             Silence known = silent.get(other.getKey());
             if (known == null || !known.text.equals(other.getValue())) {
                 known = new Silence(other.getValue(), beat);
                 silent.put(other.getKey(), known);
             }
             long theirs = number(other.getValue());
-            boolean first = theirs < number || theirs == number && other.getKey() < node;
+            boolean first = theirs < number || theirs == number && other.getKey().compareTo(node) < 0;
             if (first && !isDead(known)) {
                 return other.getKey();
             }

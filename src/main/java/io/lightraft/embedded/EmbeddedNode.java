@@ -3,6 +3,7 @@ package io.lightraft.embedded;
 import io.lightraft.app.Node;
 import io.lightraft.app.NodeOptions;
 import io.lightraft.config.StartupException;
+import io.lightraft.id.NodeId;
 import io.lightraft.jdbc.EmbeddedDataSource;
 import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.Replica;
@@ -50,7 +51,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private final EmbeddedCluster cluster;
     private final Duration startTimeout;
-    private final int index;
+    private final NodeId id;
     private final List<Member> members;
     private volatile @Nullable ClusterGrowth growth;
     /** The node's SQL engine, cached because every connection needs it. Null while the node is not running. */
@@ -77,10 +78,10 @@ public final class EmbeddedNode implements AutoCloseable {
     public EmbeddedNode(LightraftProperties properties, Consumer<Throwable> onFailure) {
         startTimeout = properties.startTimeout();
         cluster = EmbeddedCluster.of(properties);
-        index = cluster.own().index();
+        id = cluster.own().id();
         members = cluster.config().members();
         long memory = properties.memoryBytes();
-        threads = new SqlThreads(index);
+        threads = new SqlThreads(id);
         UpgradeDelay upgrades = new UpgradeDelay(properties.upgradeAfter(), this::registry, this::register, threads);
         node = new Node(
                 cluster.config(),
@@ -91,7 +92,7 @@ public final class EmbeddedNode implements AutoCloseable {
         dataSource = dataSource(properties.jdbc());
         schemaChanges = members.size() == 1
                 ? null
-                : new ClusterLock(index, this::registry, this::register, ClusterLock.HEARTBEAT_MILLIS);
+                : new ClusterLock(id, this::registry, this::register, ClusterLock.HEARTBEAT_MILLIS);
     }
 
     /**
@@ -155,7 +156,7 @@ public final class EmbeddedNode implements AutoCloseable {
         try {
             engine = node.bean(SqlEngine.class);
             if (members.size() > 1) {
-                growth = new ClusterGrowth(index, () -> node.bean(Replica.class), members, this::registry);
+                growth = new ClusterGrowth(id, () -> node.bean(Replica.class), members, this::registry);
             }
             HttpListener http = node.bean(HttpListener.class);
             if (http != null) {
@@ -219,15 +220,16 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the removal failed or its outcome is unknown
      */
     public void remove(int nodeId, Duration timeout) {
-        String marker = ClusterGrowth.REMOVED + nodeId;
-        boolean wasMember = isMember(nodeId);
+        NodeId removed = NodeId.of(nodeId);
+        String marker = ClusterGrowth.REMOVED + removed;
+        boolean wasMember = isMember(removed);
         boolean wasMarked = registry().containsKey(marker);
         register(marker, "", timeout); // first, or the leader would add it again
         try {
-            leaderCalls.run(LeaderCalls.Kind.REMOVE, nodeId, timeout);
+            leaderCalls.run(LeaderCalls.Kind.REMOVE, removed, timeout);
         } catch (ReplicaException e) {
             // The marker of another removal stays: an earlier one, or one that this node has only just learned of.
-            boolean removedByAnother = wasMarked || (wasMember && !isMember(nodeId));
+            boolean removedByAnother = wasMarked || (wasMember && !isMember(removed));
             if (!removedByAnother && !(e instanceof ReplicaException.OutcomeUnknown)) {
                 register(marker, null, timeout);
             }
@@ -235,10 +237,10 @@ public final class EmbeddedNode implements AutoCloseable {
         }
     }
 
-    private boolean isMember(int nodeId) {
+    private boolean isMember(NodeId nodeId) {
         ReplicaStatus now = status();
         return now != null
-                && now.members().stream().anyMatch(known -> known.member().nodeId() == nodeId);
+                && now.members().stream().anyMatch(known -> known.member().nodeId().equals(nodeId));
     }
 
     /**
@@ -247,12 +249,13 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the change failed or its outcome is unknown
      */
     public void add(int nodeId, Duration timeout) {
-        if (members.stream().noneMatch(member -> member.nodeId() == nodeId)) {
+        NodeId added = NodeId.of(nodeId);
+        if (members.stream().noneMatch(member -> member.nodeId().equals(added))) {
             throw new ReplicaException.Rejected("lightraft.nodes has no node " + nodeId + ", which counts from 0, but "
                     + members.stream().map(Member::rpcAddress).toList());
         }
-        leaderCalls.run(LeaderCalls.Kind.ADD, nodeId, timeout);
-        register(ClusterGrowth.REMOVED + nodeId, null, timeout);
+        leaderCalls.run(LeaderCalls.Kind.ADD, added, timeout);
+        register(ClusterGrowth.REMOVED + added, null, timeout);
     }
 
     /**
@@ -261,7 +264,7 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the transfer failed or its outcome is unknown
      */
     public void lead(int nodeId, Duration timeout) {
-        leaderCalls.run(LeaderCalls.Kind.LEAD, nodeId, timeout);
+        leaderCalls.run(LeaderCalls.Kind.LEAD, NodeId.of(nodeId), timeout);
     }
 
     /** Returns what the node knows about itself and the cluster, or null if it is not running. */

@@ -1,12 +1,12 @@
 package io.lightraft.embedded;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeAddresses;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.transport.HttpTransport;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class LeaderCalls {
         LEAD
     }
 
-    private record Call(Kind kind, int nodeId, long timeoutMillis) {}
+    private record Call(Kind kind, NodeId nodeId, long timeoutMillis) {}
 
     /**
      * The leader's answer to a call.
@@ -66,19 +66,19 @@ final class LeaderCalls {
      *
      * @throws ReplicaException if it failed; {@link ReplicaException.OutcomeUnknown} if its outcome is unknown
      */
-    void run(Kind kind, int nodeId, Duration timeout) {
+    void run(Kind kind, NodeId nodeId, Duration timeout) {
         Replica<?> replica = node.part(Replica.class);
         HttpTransport transport = node.part(HttpTransport.class);
         if (replica == null || transport == null) {
             throw new ReplicaException.Stopped(LocalNode.NOT_RUNNING);
         }
         ReplicaStatus status = replica.status();
-        Integer leader = status.leaderId();
+        NodeId leader = status.leaderId();
         if (leader == null) {
             throw new ReplicaException.NoLeader(
                     "no leader is known. Nothing was done; ask again when a majority of the voters runs.");
         }
-        Answer answer = leader == status.nodeId()
+        Answer answer = leader.equals(status.nodeId())
                 ? runHere(replica, kind, nodeId, timeout)
                 : ask(transport, leader, new Call(kind, nodeId, timeout.toMillis()));
         if (answer.failure != null) {
@@ -88,10 +88,10 @@ final class LeaderCalls {
         }
     }
 
-    private Answer ask(HttpTransport transport, int leader, Call call) {
+    private Answer ask(HttpTransport transport, NodeId leader, Call call) {
         try {
             Duration answerTimeout = Duration.ofMillis(call.timeoutMillis).plus(TIMEOUT_MARGIN);
-            byte[] answer = transport.call(RaftIds.of(leader), PATH, json.writeValueAsBytes(call), answerTimeout);
+            byte[] answer = transport.call(leader, PATH, json.writeValueAsBytes(call), answerTimeout);
             return json.readValue(answer, Answer.class);
         } catch (IOException e) {
             return new Answer(
@@ -116,7 +116,7 @@ final class LeaderCalls {
                         : runHere(replica, call.kind, call.nodeId, Duration.ofMillis(call.timeoutMillis)));
     }
 
-    private static Answer runHere(Replica<?> replica, Kind kind, int nodeId, Duration timeout) {
+    private static Answer runHere(Replica<?> replica, Kind kind, NodeId nodeId, Duration timeout) {
         CompletableFuture<Void> done = switch (kind) {
             case ADD -> replica.changeMembers(MemberRequest.add(NodeAddresses.unsaid(nodeId)), timeout);
             case REMOVE -> replica.changeMembers(MemberRequest.remove(nodeId), timeout);

@@ -1,5 +1,6 @@
 package io.lightraft.embedded;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -20,7 +21,7 @@ final class SqlThreads {
     private final AtomicReferenceArray<@Nullable Worker> awake =
             new AtomicReferenceArray<>(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
-    SqlThreads(int node) {
+    SqlThreads(NodeId node) {
         threads = new ThreadPoolExecutor(
                 0,
                 Integer.MAX_VALUE,

@@ -1,10 +1,10 @@
 package io.lightraft.node;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.Raft;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.raft.api.Role;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
@@ -39,7 +39,7 @@ final class LeadershipTransfer {
         long successor = to == 0 ? bestSuccessor() : to;
         if (to != 0 && !raft.confState().voters().contains(to)) {
             answer.completeExceptionally(new ReplicaException.Rejected(
-                    "node " + RaftIds.node(to) + " is no voter. See " + HowTo.SEE_MEMBERS + "."));
+                    "node " + NodeId.ofRaftId(to) + " is no voter. See " + HowTo.SEE_MEMBERS + "."));
         } else if (successor == 0) {
             answer.completeExceptionally(
                     new ReplicaException.Busy("no other voter can be reached. Start one, and ask again."));
@@ -72,12 +72,12 @@ final class LeadershipTransfer {
         if (leader == target) {
             waiting.complete(null);
         } else if (leader != 0 && leader != raft.id()) {
-            waiting.completeExceptionally(new ReplicaException.Busy("node " + RaftIds.node(leader)
-                    + " was elected instead of node " + RaftIds.node(target) + ". Ask again."));
+            waiting.completeExceptionally(new ReplicaException.Busy("node " + NodeId.ofRaftId(leader)
+                    + " was elected instead of node " + NodeId.ofRaftId(target) + ". Ask again."));
         } else if (raft.role() == Role.LEADER && !raft.leadTransferPending()) {
-            waiting.completeExceptionally(new ReplicaException.Busy("node " + RaftIds.node(target)
+            waiting.completeExceptionally(new ReplicaException.Busy("node " + NodeId.ofRaftId(target)
                     + " did not take over within an election timeout; its GET /actuator/raft may tell an impediment."
-                    + " Node " + RaftIds.node(raft.id()) + " goes on leading."));
+                    + " Node " + NodeId.ofRaftId(raft.id()) + " goes on leading."));
         } else if (deadline.hasPassedAt(nowMillis)) {
             waiting.completeExceptionally(new ReplicaException.OutcomeUnknown(
                     "no new leader was known in time. See " + HowTo.SEE_MEMBERS + " before you ask again."));

@@ -1,5 +1,6 @@
 package io.lightraft.node;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.DurationStats;
 import io.lightraft.node.api.MemberRequest;
@@ -21,7 +22,6 @@ import io.lightraft.node.snapshot.SnapshotInstaller;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.snapshot.StateLogMismatchException;
 import io.lightraft.raft.api.Message;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.raft.api.Role;
 import io.lightraft.raft.confchange.ConfChange;
 import io.lightraft.storage.DurableLog;
@@ -176,8 +176,8 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
      *
      * @return completes when this node has got past the entry; see {@link PoisonEntry#skipByOperator} for how it fails
      */
-    public CompletableFuture<Void> skip(long index, List<Integer> missing, Duration timeout) {
-        List<Long> ids = missing.stream().map(RaftIds::of).toList();
+    public CompletableFuture<Void> skip(long index, List<NodeId> missing, Duration timeout) {
+        List<Long> ids = missing.stream().map(NodeId::raftId).toList();
         return loop.<Void>ask("skip", done -> core.poison.skipByOperator(index, ids, done))
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -220,8 +220,8 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
      *
      * @return completes when this node knows the new leader
      */
-    public CompletableFuture<Void> transferLeadership(int nodeId, Duration timeout) {
-        return transfer(RaftIds.of(nodeId), timeout);
+    public CompletableFuture<Void> transferLeadership(NodeId nodeId, Duration timeout) {
+        return transfer(nodeId.raftId(), timeout);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.lightraft.node;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import java.time.Duration;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
  */
 final class ReplicaThreads {
 
-    private final int nodeId;
+    private final NodeId nodeId;
     private final Consumer<Throwable> onFault;
     private final Map<String, Thread> threads = new ConcurrentHashMap<>();
 
@@ -21,7 +22,7 @@ final class ReplicaThreads {
      *
      * @param onFault called with an uncaught exception, on the thread that threw it
      */
-    ReplicaThreads(int nodeId, Consumer<Throwable> onFault) {
+    ReplicaThreads(NodeId nodeId, Consumer<Throwable> onFault) {
         this.nodeId = nodeId;
         this.onFault = onFault;
     }

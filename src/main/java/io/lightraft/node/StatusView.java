@@ -1,6 +1,7 @@
 package io.lightraft.node;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaConfig;
@@ -12,7 +13,6 @@ import io.lightraft.node.membership.RemovedNodes;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.PeerStatus;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.raft.api.Role;
 import java.util.List;
 import java.util.function.Supplier;
@@ -67,7 +67,7 @@ final class StatusView {
                         ? NodeRole.BLANK
                         : removed ? NodeRole.REMOVED : raft.isLearner() ? NodeRole.LEARNER : role(raft.role()),
                 raft.term(),
-                raft.leaderId() == 0 ? null : RaftIds.node(raft.leaderId()),
+                raft.leaderId() == 0 ? null : NodeId.ofRaftId(raft.leaderId()),
                 raft.commitIndex(),
                 raft.appliedIndex(),
                 raft.lastIndex(),
@@ -138,7 +138,7 @@ final class StatusView {
         if (blank.isEmpty()) {
             return "";
         }
-        return ", without " + RaftIds.names(blank) + ", which "
+        return ", without " + NodeId.namesOfRaftIds(blank) + ", which "
                 + (blank.size() == 1 ? "has no data. If its disk is" : "have no data. If their disks are")
                 + " lost for good, see " + HowTo.RECOVER;
     }

@@ -1,6 +1,6 @@
 package io.lightraft.transport;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import io.lightraft.tls.Tls;
 import io.lightraft.transport.frame.Frame;
 import io.lightraft.transport.frame.FrameCodec;
@@ -147,10 +147,10 @@ public final class HttpTransport implements Transport {
      *
      * @throws IOException if there is no answer in time; the request may still have arrived
      */
-    public byte[] call(long to, String path, byte[] json, Duration timeout) throws IOException {
-        PeerLink link = links.get(to);
+    public byte[] call(NodeId to, String path, byte[] json, Duration timeout) throws IOException {
+        PeerLink link = links.get(to.raftId());
         if (link == null) {
-            throw new IOException("node " + RaftIds.node(to) + " is not known here");
+            throw new IOException("node " + to + " is not known here");
         }
         return calls.call(link.peer(), path, json, timeout);
     }
@@ -248,7 +248,7 @@ public final class HttpTransport implements Transport {
         if (to != config.selfId()) {
             throw new PeerRefusedException(
                     409,
-                    "this is node " + config.selfIndex() + ", but the sender wants node " + RaftIds.node(to)
+                    "this is node " + config.nodeId() + ", but the sender wants node " + NodeId.ofRaftId(to)
                             + ": check the nodes' addresses and order");
         }
         try {
@@ -297,7 +297,7 @@ public final class HttpTransport implements Transport {
         current.mathFingerprintReceived(head.from(), head.mathFingerprint());
         log.debug(
                 "Taking a stream of node {} ({}), version {}",
-                RaftIds.node(head.from()),
+                NodeId.ofRaftId(head.from()),
                 head.lane().label(),
                 head.softwareVersion());
         return stream;

@@ -49,7 +49,7 @@ final class PeerCallClient {
                 .build();
         try (Response response = patient.newCall(request).execute()) {
             if (response.code() != 200) {
-                throw new IOException("node " + peer.index() + " answered " + response.code() + ": "
+                throw new IOException("node " + peer.nodeId() + " answered " + response.code() + ": "
                         + response.peekBody(MAX_REASON_BYTES).string().replaceAll("\\p{Cntrl}", " "));
             }
             return response.body().bytes();

@@ -1,5 +1,6 @@
 package io.lightraft.transport;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.transport.peer.Lineage;
 import io.lightraft.transport.peer.PeerHeaders;
 import io.lightraft.transport.peer.PeerRefusedException;
@@ -26,9 +27,9 @@ public final class PeerCallServlet extends HttpServlet {
     private static final Logger log = LoggerFactory.getLogger(PeerCallServlet.class);
     private static final int MAX_BODY_BYTES = 96 << 20;
 
-    /** Answers a question of a peer, which is named by its raft id. */
+    /** Answers a question of a peer. */
     public interface Handler {
-        byte[] handle(long from, byte[] json) throws IOException;
+        byte[] handle(NodeId from, byte[] json) throws IOException;
     }
 
     /**
@@ -73,14 +74,14 @@ public final class PeerCallServlet extends HttpServlet {
         AsyncContext context = request.startAsync();
         context.setTimeout(0);
         try {
-            executor.execute(() -> answer(context, from, json));
+            executor.execute(() -> answer(context, NodeId.ofRaftId(from), json));
         } catch (RejectedExecutionException e) {
             response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
             context.complete();
         }
     }
 
-    private void answer(AsyncContext context, long from, byte[] json) {
+    private void answer(AsyncContext context, NodeId from, byte[] json) {
         HttpServletResponse response = (HttpServletResponse) context.getResponse();
         try {
             byte[] reply = handler.handle(from, json);

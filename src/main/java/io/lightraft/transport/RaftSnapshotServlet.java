@@ -55,7 +55,7 @@ public final class RaftSnapshotServlet extends HttpServlet {
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        MDC.put("node", Long.toString(transport.config().selfIndex()));
+        MDC.put("node", transport.config().nodeId().toString());
         try {
             SnapshotHead head = SnapshotHead.of(transport.codec(), request::getHeader);
             transport.check(

@@ -1,6 +1,6 @@
 package io.lightraft.transport;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import io.lightraft.transport.frame.ProtocolException;
 import io.lightraft.transport.peer.Lineage;
 import io.lightraft.transport.peer.PeerRefusedException;
@@ -43,7 +43,7 @@ public final class RaftStreamServlet extends HttpServlet {
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) {
-        MDC.put("node", Long.toString(transport.config().selfIndex()));
+        MDC.put("node", transport.config().nodeId().toString());
         try {
             InboundStream stream =
                     transport.open(StreamHead.of(request::getHeader), Lineage.of(request.getHeader(Lineage.HEADER)));
@@ -67,7 +67,7 @@ public final class RaftStreamServlet extends HttpServlet {
 
     /** Delivers the stream's frames until it ends, and returns the answer for the peer. */
     private PeerRefusedException read(InboundStream stream, HttpServletRequest request) {
-        String name = "node " + RaftIds.node(stream.head().from()) + " ("
+        String name = "node " + NodeId.ofRaftId(stream.head().from()) + " ("
                 + stream.head().lane().label() + ")";
         try {
             FrameLineReader lines = new FrameLineReader(

@@ -3,6 +3,7 @@ package io.lightraft.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.app.meter.CertificateMeters;
+import io.lightraft.id.NodeId;
 import io.lightraft.tls.Authority;
 import io.lightraft.tls.Tls;
 import io.lightraft.tls.TlsFiles;
@@ -32,7 +33,7 @@ class CertificateWatchTests {
 
     @Test
     void warnsFromThirtyDaysBeforeTheEndOn(CapturedOutput output) throws Exception {
-        try (CertificateWatch watch = new CertificateWatch(0, issuedFor(365), null)) {
+        try (CertificateWatch watch = new CertificateWatch(NodeId.of(0), issuedFor(365), null)) {
             Instant end = watch.validities().get("client").get(0).until();
             watch.warn(end.minus(Duration.ofDays(31)));
             assertThat(output).doesNotContain("runs out");
@@ -45,7 +46,7 @@ class CertificateWatchTests {
 
     @Test
     void warnsOnceADayAndAtTheEnd(CapturedOutput output) throws Exception {
-        try (CertificateWatch watch = new CertificateWatch(0, issuedFor(365), null)) {
+        try (CertificateWatch watch = new CertificateWatch(NodeId.of(0), issuedFor(365), null)) {
             Instant end = watch.validities().get("client").get(0).until();
             for (int hour = 1; hour <= 48; hour++) {
                 watch.warn(end.plus(Duration.ofHours(hour - 24)).minusSeconds(1));
@@ -59,7 +60,7 @@ class CertificateWatchTests {
 
     @Test
     void warnsOfTheAuthorityToo(CapturedOutput output) throws Exception {
-        try (CertificateWatch watch = new CertificateWatch(0, null, issuedFor(2 * Authority.DAYS))) {
+        try (CertificateWatch watch = new CertificateWatch(NodeId.of(0), null, issuedFor(2 * Authority.DAYS))) {
             watch.warn(Instant.now().plus(Duration.ofDays(Authority.DAYS - 1)));
             assertThat(output).contains("ca.crt runs out on ");
         }
@@ -87,7 +88,7 @@ class CertificateWatchTests {
                 Files.writeString(directory.resolve("node.key"), node.privateKeyPkcs8Pem())
                         .toString(),
                 null);
-        try (CertificateWatch watch = new CertificateWatch(0, Tls.of(files), null)) {
+        try (CertificateWatch watch = new CertificateWatch(NodeId.of(0), Tls.of(files), null)) {
             watch.warn(Instant.now());
             assertThat(output).containsOnlyOnce("the certificate of CN=Intermediate in " + files.certificate());
         }
@@ -95,7 +96,7 @@ class CertificateWatchTests {
 
     @Test
     void showsTheDaysThatAreLeftOfEachCertificate() throws Exception {
-        try (CertificateWatch watch = new CertificateWatch(0, issuedFor(100), issuedFor(10))) {
+        try (CertificateWatch watch = new CertificateWatch(NodeId.of(0), issuedFor(100), issuedFor(10))) {
             SimpleMeterRegistry registry = new SimpleMeterRegistry();
             new CertificateMeters(watch::validities).bindTo(registry);
             assertThat(registry.get("lightraft.certificate.left")
@@ -115,7 +116,7 @@ class CertificateWatchTests {
 
     @Test
     void aSharedSecretNeverRunsOut() throws Exception {
-        try (CertificateWatch watch = new CertificateWatch(0, null, Tls.of("0123456789abcdef0123456789abcdef"))) {
+        try (CertificateWatch watch = new CertificateWatch(NodeId.of(0), null, Tls.of("0123456789abcdef0123456789abcdef"))) {
             assertThat(watch.validities()).isEmpty();
         }
     }

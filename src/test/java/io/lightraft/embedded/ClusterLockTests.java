@@ -2,6 +2,7 @@ package io.lightraft.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ class ClusterLockTests {
 
     private ClusterLock lock(int node) {
         return new ClusterLock(
-                node,
+                NodeId.of(node),
                 () -> registry,
                 (name, value, timeout) -> {
                     if (value == null) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.cluster.Ports;
+import io.lightraft.id.NodeId;
 import io.lightraft.sql.state.SqliteStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -150,7 +151,7 @@ class SeveralInstancesTests {
             node(i, addresses);
         }
         startAll();
-        int leader = nodes.get(0).status().leaderId();
+        int leader = nodes.get(0).status().leaderId().index();
         int follower = (leader + 1) % 3;
         int other = (leader + 2) % 3;
 
@@ -165,7 +166,7 @@ class SeveralInstancesTests {
         assertThatThrownBy(() -> nodes.get(follower).lead(other, TIMEOUT)).hasMessageContaining("is no voter");
 
         nodes.get(follower).lead(follower, TIMEOUT);
-        await().atMost(TIMEOUT).until(() -> nodes.get(leader).status().leaderId(), Integer.valueOf(follower)::equals);
+        await().atMost(TIMEOUT).until(() -> nodes.get(leader).status().leaderId(), NodeId.of(follower)::equals);
         assertThatThrownBy(() -> nodes.get(leader).add(3, TIMEOUT))
                 .hasMessageContaining("lightraft.nodes has no node 3");
         nodes.get(leader).add(other, TIMEOUT);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.SimulatedCluster.Node;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
@@ -207,7 +208,7 @@ class DiskFullTests {
         DurableLog log = DurableLog.open(files, new LogIdentity("full", "0"), options, Runnable::run);
         Begun.log(log);
         snapshots = NoSnapshots.with(log, 0);
-        ReplicaConfig config = ReplicaConfig.of(0, List.of(new Member(0, "", "", "")), 20, 100, 20_000);
+        ReplicaConfig config = ReplicaConfig.of(NodeId.of(0), List.of(new Member(NodeId.of(0), "", "", "")), 20, 100, 20_000);
         Replica<Long> replica = new Replica<>(
                 config,
                 UUID.randomUUID(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.Golden;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
@@ -35,7 +36,7 @@ class EntryFormatTests {
 
     private static final EntryHeader HEADER =
             new EntryHeader(1, 1_790_000_000_123L, -77, new UUID(0x0102030405060708L, 0x1112131415161718L), 9);
-    private static final Member MEMBER = new Member(3, "10.0.0.4:6453", "10.0.0.4:56453", "[::1]:4001");
+    private static final Member MEMBER = new Member(NodeId.of(3), "10.0.0.4:6453", "10.0.0.4:56453", "[::1]:4001");
     private static final ConfChange CHANGE = new ConfChange(
             false,
             Transition.AUTO,

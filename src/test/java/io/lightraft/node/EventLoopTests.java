@@ -3,6 +3,7 @@ package io.lightraft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.state.RulesVersions;
@@ -25,7 +26,7 @@ class EventLoopTests {
 
     @BeforeEach
     void driveAnIdleCore() {
-        ReplicaConfig config = ReplicaConfig.of(0, List.of(new Member(0, "", "", "")), 100, 1000, 20_000);
+        ReplicaConfig config = ReplicaConfig.of(NodeId.of(0), List.of(new Member(NodeId.of(0), "", "", "")), 100, 1000, 20_000);
         loop.drive(new ReplicaCore<>(
                 config,
                 new UUID(0, 1),

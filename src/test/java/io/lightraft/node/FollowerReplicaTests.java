@@ -3,6 +3,7 @@ package io.lightraft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.state.CommittedEntry;
@@ -104,17 +105,17 @@ class FollowerReplicaTests {
                 DurableLog.open(directory.resolve("log"), new LogIdentity("t", "0"), DurableLogOptions.DEFAULTS));
         State state = new State();
         List<Member> members = IntStream.range(0, 3)
-                .mapToObj(node -> new Member(node, "", "", ""))
+                .mapToObj(node -> new Member(NodeId.of(node), "", "", ""))
                 .toList();
         SnapshotFiles files = SnapshotFiles.open(directory.resolve("snapshots"));
         Replica<Long> replica = new Replica<>(
-                ReplicaConfig.of(0, members, 50, 60_000, 20_000),
+                ReplicaConfig.of(NodeId.of(0), members, 50, 60_000, 20_000),
                 UUID.randomUUID(),
                 state,
                 new Quarantine(null, reason -> {}),
                 log,
                 new Nowhere(),
-                new Snapshots(files, state, log, (to, message, file) -> {}, 0),
+                new Snapshots(files, state, log, (to, message, file) -> {}, NodeId.of(0)),
                 failures::add);
         replica.start();
         replica.frames().connected(2);

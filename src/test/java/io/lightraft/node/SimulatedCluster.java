@@ -1,5 +1,6 @@
 package io.lightraft.node;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeRole;
@@ -65,7 +66,7 @@ public final class SimulatedCluster {
     public SimulatedCluster(int size, long seed) {
         random = new SplittableRandom(seed);
         for (int i = 0; i < size; i++) {
-            members.add(new Member(i, "", "", ""));
+            members.add(new Member(NodeId.of(i), "", "", ""));
         }
         members.forEach(member -> nodes.put(member.raftId(), new Node(member)));
         nodes.values().forEach(Node::start);

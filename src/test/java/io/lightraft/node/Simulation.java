@@ -1,5 +1,6 @@
 package io.lightraft.node;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaConfig;
@@ -355,10 +356,10 @@ public final class Simulation {
 
     ReplicaConfig config(long id) {
         List<Member> members = nodes.keySet().stream()
-                .map(raftId -> new Member((int) (raftId - 1), "", "", ""))
+                .map(raftId -> new Member(NodeId.ofRaftId(raftId), "", "", ""))
                 .toList();
         return new ReplicaConfig(
-                (int) (id - 1),
+                NodeId.ofRaftId(id),
                 members,
                 1,
                 SimulationNode.HEARTBEAT_TICKS,

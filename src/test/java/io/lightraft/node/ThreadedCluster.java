@@ -2,6 +2,7 @@ package io.lightraft.node;
 
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaConfig;
@@ -53,9 +54,9 @@ final class ThreadedCluster implements AutoCloseable {
         this.directory = directory;
         this.options = options;
         this.members = IntStream.range(0, size)
-                .mapToObj(index -> new Member(index, "", "", ""))
+                .mapToObj(index -> new Member(NodeId.of(index), "", "", ""))
                 .toList();
-        members.forEach(member -> start(member.nodeId(), newestRules));
+        members.forEach(member -> start(member.nodeId().index(), newestRules));
     }
 
     /** A running replica. */
@@ -71,7 +72,7 @@ final class ThreadedCluster implements AutoCloseable {
         Node(int index, DurableLog log, int newestRules) {
             this.index = index;
             this.newestRules = newestRules;
-            ReplicaConfig config = ReplicaConfig.of(index, members, 50, 500, 20_000);
+            ReplicaConfig config = ReplicaConfig.of(NodeId.of(index), members, 50, 500, 20_000);
             replica = new Replica<>(
                     config,
                     UUID.randomUUID(),

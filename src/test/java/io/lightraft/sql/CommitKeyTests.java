@@ -3,6 +3,7 @@ package io.lightraft.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
@@ -42,7 +43,7 @@ class CommitKeyTests {
     void open() {
         node = new SingleNode(directory, 2);
         client = new TransactionClient(
-                0, node, node.transactions, (peer, json, timeout) -> new byte[0], Runnable::run, node.readers);
+                NodeId.of(0), node, node.transactions, (peer, json, timeout) -> new byte[0], Runnable::run, node.readers);
         node.commitElsewhere("CREATE TABLE t(a)");
         node.catchUp();
     }

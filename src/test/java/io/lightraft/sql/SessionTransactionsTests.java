@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.Fastest;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaException;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A session on node 1, whose transaction runs on node 0 until that one is frozen: it takes requests and says nothing. */
 class SessionTransactionsTests {
 
-    private static final int HERE = 1;
+    private static final NodeId HERE = NodeId.of(1);
     private static final Duration TIMEOUT = Duration.ofMillis(400);
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -61,14 +62,14 @@ class SessionTransactionsTests {
     private final CountDownLatch never = new CountDownLatch(1);
     private SingleNode node;
     private Database database;
-    private volatile @Nullable Integer leader = 0;
+    private volatile @Nullable NodeId leader = NodeId.of(0);
     private volatile Leader state = Leader.WELL;
 
     @BeforeEach
     void open() throws IOException {
         node = new SingleNode(directory, 3);
         PeerCalls peers = (peer, json, timeout) -> {
-            byte[] answer = state == Leader.FROZEN ? new byte[0] : node.transactions.handle(1, json);
+            byte[] answer = state == Leader.FROZEN ? new byte[0] : node.transactions.handle(NodeId.of(0), json);
             if (state != Leader.WELL) {
                 await(never);
             }
@@ -191,7 +192,7 @@ class SessionTransactionsTests {
     @Test
     void aCommitWhoseAnswerWasLostIsFoundInTheState() {
         write(Leader.SILENT);
-        leader = 2;
+        leader = NodeId.of(2);
         assertThat(run("COMMIT", LONG)).isEqualTo("columns []\nend");
         assertThat(rows()).isEqualTo("[[1]]");
     }
@@ -201,7 +202,7 @@ class SessionTransactionsTests {
     @EnumSource(names = {"WELL", "SILENT"})
     void whoIsInterruptedHearsWhatBecameOfTheCommit(Leader then) {
         write(then);
-        leader = then == Leader.SILENT ? Integer.valueOf(2) : leader;
+        leader = then == Leader.SILENT ? NodeId.of(2) : leader;
         Thread.currentThread().interrupt();
         assertThat(run("COMMIT", LONG)).isEqualTo("columns []\nend");
         assertThat(Thread.interrupted()).isTrue();
@@ -231,7 +232,7 @@ class SessionTransactionsTests {
     void aCommitThatDidNotGetIntoTheLogIsKnownByTheFirstEntryOfTheNextLeader() {
         write(Leader.FROZEN);
         CompletableFuture<String> commit = CompletableFuture.supplyAsync(() -> run("COMMIT", LONG), threads);
-        leader = 2;
+        leader = NodeId.of(2);
         node.machine.apply(List.of(
                 new Log(node.machine.applied().index()).empty(ConfState.ofVoters(List.of(1L, 2L))))); // of term 2
         assertThat(commit).succeedsWithin(Duration.ofSeconds(10)).asString().contains(LEADER_CHANGED);

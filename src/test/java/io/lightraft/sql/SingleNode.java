@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.FreeLock;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaException;
@@ -73,7 +74,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
                 this,
                 readers,
                 new TransactionClient(
-                        0, this, transactions, (peer, json, timeout) -> new byte[0], Runnable::run, readers),
+                        NodeId.of(0), this, transactions, (peer, json, timeout) -> new byte[0], Runnable::run, readers),
                 machine.rules().inForce(),
                 limits,
                 requests);
@@ -130,7 +131,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     @Override
     public ReplicaStatus status() {
         return new ReplicaStatus(
-                0, role, 1, 0, 0, 0, 0, 0, 0, true, null, null, null, ReplicaStatus.Counts.NONE, List.of());
+                NodeId.of(0), role, 1, NodeId.of(0), 0, 0, 0, 0, 0, true, null, null, null, ReplicaStatus.Counts.NONE, List.of());
     }
 
     @Override

@@ -55,7 +55,7 @@ record NodeData(ClusterConfig cluster, NodeConfig node) {
 
     private void install(Path file, AppliedPosition first) throws IOException {
         DriverConfig driver = cluster.driver();
-        LogIdentity identity = new LogIdentity(cluster.name(), Integer.toString(node.index()));
+        LogIdentity identity = new LogIdentity(cluster.name(), node.id().toString());
         try (DurableLog log = DurableLog.openOffline(driver.log(node.index()), identity);
                 SqliteStateMachine state =
                         SqliteStateMachine.open(driver.database(node.index()), cluster.initialLimits())) {

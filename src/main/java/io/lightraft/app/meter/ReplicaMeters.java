@@ -1,5 +1,6 @@
 package io.lightraft.app.meter;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
@@ -24,7 +25,7 @@ public final class ReplicaMeters implements MeterBinder {
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Supplier<ReplicaStatus> source;
-    private final Set<Integer> shownPeers = new HashSet<>();
+    private final Set<NodeId> shownPeers = new HashSet<>();
     private @Nullable ReplicaStatus status;
     private long askedAtNanos;
 
@@ -90,8 +91,8 @@ public final class ReplicaMeters implements MeterBinder {
             status = known;
             askedAtNanos = System.nanoTime();
             for (MemberStatus member : known.members()) {
-                int peer = member.member().nodeId();
-                if (peer != known.nodeId() && shownPeers.add(peer)) {
+                NodeId peer = member.member().nodeId();
+                if (!peer.equals(known.nodeId()) && shownPeers.add(peer)) {
                     show(registry, peer);
                 }
             }
@@ -100,8 +101,8 @@ public final class ReplicaMeters implements MeterBinder {
     }
 
     /** Registers the gauges of a peer. They stay if the peer leaves the cluster, and then report NaN. */
-    private void show(MeterRegistry registry, int peer) {
-        Tags tags = Tags.of("peer", Integer.toString(peer));
+    private void show(MeterRegistry registry, NodeId peer) {
+        Tags tags = Tags.of("peer", peer.toString());
         gauge(
                 registry,
                 "lightraft.raft.peer.reachable",
@@ -116,9 +117,9 @@ public final class ReplicaMeters implements MeterBinder {
                 now -> of(now, peer, MemberStatus::lag));
     }
 
-    private static double of(ReplicaStatus status, int peer, Function<MemberStatus, @Nullable Number> value) {
+    private static double of(ReplicaStatus status, NodeId peer, Function<MemberStatus, @Nullable Number> value) {
         return status.members().stream()
-                .filter(member -> member.member().nodeId() == peer)
+                .filter(member -> member.member().nodeId().equals(peer))
                 .map(value)
                 .mapToDouble(known -> known == null ? Double.NaN : known.doubleValue())
                 .findFirst()

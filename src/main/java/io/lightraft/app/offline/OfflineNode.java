@@ -63,7 +63,7 @@ public record OfflineNode(ClusterConfig cluster, NodeConfig node) {
      */
     public DurableLog openLog() {
         NativeLibrary.load(cluster.driver().directory());
-        LogIdentity identity = new LogIdentity(cluster.name(), Integer.toString(index()));
+        LogIdentity identity = new LogIdentity(cluster.name(), node.id().toString());
         try {
             return DurableLog.openOffline(log(), identity);
         } catch (StorageException.InUse e) {

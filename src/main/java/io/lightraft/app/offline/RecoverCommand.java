@@ -3,10 +3,10 @@ package io.lightraft.app.offline;
 import io.lightraft.app.command.ExitCode;
 import io.lightraft.config.DriverConfig;
 import io.lightraft.config.StartupException;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.snapshot.QuorumRecovery;
 import io.lightraft.node.snapshot.SnapshotFiles;
 import io.lightraft.raft.api.ConfState;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.storage.DurableLog;
 import java.io.IOException;
@@ -130,7 +130,7 @@ public final class RecoverCommand {
     private static String list(Stream<Long> raftIds) {
         return raftIds.distinct()
                 .sorted(Comparator.naturalOrder())
-                .map(id -> Integer.toString(RaftIds.node(id)))
+                .map(id -> NodeId.ofRaftId(id).toString())
                 .collect(Collectors.joining(", "));
     }
 }

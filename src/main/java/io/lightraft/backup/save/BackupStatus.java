@@ -1,5 +1,6 @@
 package io.lightraft.backup.save;
 
+import io.lightraft.id.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record BackupStatus(
         String to,
-        @Nullable Integer savedBy,
+        @Nullable NodeId savedBy,
         @Nullable String branch,
         @Nullable Instant begun,
         long savedIndex,

@@ -5,6 +5,7 @@ import io.lightraft.backup.archive.Piece;
 import io.lightraft.backup.place.api.Place;
 import io.lightraft.backup.save.BackupStatus.SavedCopy;
 import io.lightraft.backup.save.LogSaver.Progress;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.NodeRole;
@@ -69,7 +70,7 @@ public final class ContinuousBackup implements AutoCloseable {
     private final SqliteStateMachine state;
     private final NodeLog log;
     private final Path disk;
-    private final int nodeId;
+    private final NodeId nodeId;
     private final Place place;
     private final PeerCalls peers;
     private final CopyMaker maker;
@@ -96,7 +97,7 @@ public final class ContinuousBackup implements AutoCloseable {
             BackupOptions options,
             Place place,
             String cluster,
-            int nodeId,
+            NodeId nodeId,
             Replica<?> replica,
             SqliteStateMachine state,
             DurableLog durableLog,
@@ -161,7 +162,7 @@ public final class ContinuousBackup implements AutoCloseable {
     private void saveIfLeading() {
         ReplicaStatus status = replica.status();
         if (saves(status)) {
-            CopyReport report = copies.node() == nodeId ? maker.latest() : copies.takeReport();
+            CopyReport report = copies.node().equals(nodeId) ? maker.latest() : copies.takeReport();
             leader.saveAndCopy(Instant.now(), replica.appliedIndex(), status, report);
         } else if (status.role() != NodeRole.LEADER && !savesLast) { // a leader that isn't ready resumes later
             leader.stopLeading();
@@ -183,14 +184,14 @@ public final class ContinuousBackup implements AutoCloseable {
         }
         BackupStatus status = status();
         for (ReplicaStatus.MemberStatus member : now.members()) {
-            int other = member.member().nodeId();
-            if (other != nodeId && status != null) {
+            NodeId other = member.member().nodeId();
+            if (!other.equals(nodeId) && status != null) {
                 report(other, new LeaderReport(keptIndex, status, copies.orderFor(other)));
             }
         }
     }
 
-    private void report(int other, LeaderReport word) {
+    private void report(NodeId other, LeaderReport word) {
         try {
             Answer answer = JSON.readValue(peers.call(other, JSON.writeValueAsBytes(word), PEER_TIMEOUT), Answer.class);
             if (answer.copy() != null) {
@@ -202,7 +203,7 @@ public final class ContinuousBackup implements AutoCloseable {
     }
 
     /** Handles the leader's report, and answers with this node's latest {@link CopyReport}. */
-    public byte[] handle(long from, byte[] json) throws IOException {
+    public byte[] handle(NodeId from, byte[] json) throws IOException {
         try {
             LeaderReport word = JSON.readValue(json, LeaderReport.class);
             reported = word.status();
@@ -316,8 +317,8 @@ public final class ContinuousBackup implements AutoCloseable {
      * if another node leads by now, because that node may be stopping too. Saving entries twice is harmless.
      */
     public void finish(Duration timeout) {
-        Integer leaderId = replica.status().leaderId();
-        boolean isLeftToOthers = leaderId != null && leaderId != nodeId && !savesLast;
+        NodeId leaderId = replica.status().leaderId();
+        boolean isLeftToOthers = leaderId != null && !leaderId.equals(nodeId) && !savesLast;
         if (isLeftToOthers || InternalTables.isIncomplete(state.lineage()) || isAllSaved()) {
             return;
         }

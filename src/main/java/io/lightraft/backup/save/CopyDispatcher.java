@@ -1,5 +1,6 @@
 package io.lightraft.backup.save;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import java.time.Duration;
@@ -23,27 +24,27 @@ final class CopyDispatcher {
     /** The longest that a copy may take. After that it is assumed to hang. */
     private static final Duration MAX_DURATION = Duration.ofDays(1);
 
-    private record Assignment(CopyOrder order, int nodeId, Pause longest) {}
+    private record Assignment(CopyOrder order, NodeId nodeId, Pause longest) {}
 
-    private final int self;
-    private final Map<Integer, CopyReport> reports = new ConcurrentHashMap<>();
+    private final NodeId self;
+    private final Map<NodeId, CopyReport> reports = new ConcurrentHashMap<>();
     private volatile @Nullable Assignment assignment;
     private Pause silence = Pause.NONE;
     private int attempts;
 
-    CopyDispatcher(int self) {
+    CopyDispatcher(NodeId self) {
         this.self = self;
     }
 
     /** Returns the node's current order, or null if it has none. Thread-safe. */
     @Nullable
-    CopyOrder orderFor(int nodeId) {
+    CopyOrder orderFor(NodeId nodeId) {
         Assignment now = assignment;
-        return now != null && now.nodeId() == nodeId ? now.order() : null;
+        return now != null && now.nodeId().equals(nodeId) ? now.order() : null;
     }
 
     /** Notes what another node has answered just now. Thread-safe. */
-    void receive(int nodeId, CopyReport report) {
+    void receive(NodeId nodeId, CopyReport report) {
         reports.put(nodeId, report);
     }
 
@@ -61,14 +62,14 @@ final class CopyDispatcher {
     }
 
     void assign(CopyOrder order, ReplicaStatus status, Instant now) {
-        List<Integer> nodes = nodes(status);
+        List<NodeId> nodes = nodes(status);
         assignment = new Assignment(order, nodes.get(attempts % nodes.size()), new Pause(now, MAX_DURATION));
         silence = new Pause(now, TIMEOUT);
     }
 
-    private List<Integer> nodes(ReplicaStatus status) {
-        Stream<Integer> others = status.members().stream()
-                .filter(member -> member.member().nodeId() != self && Boolean.TRUE.equals(member.reachable()))
+    private List<NodeId> nodes(ReplicaStatus status) {
+        Stream<NodeId> others = status.members().stream()
+                .filter(member -> !member.member().nodeId().equals(self) && Boolean.TRUE.equals(member.reachable()))
                 .sorted(Comparator.comparing(CopyDispatcher::matchIndex).reversed())
                 .map(member -> member.member().nodeId());
         return Stream.concat(others, Stream.of(self)).toList();
@@ -111,7 +112,7 @@ final class CopyDispatcher {
     }
 
     /** Returns the node that has the current order, or this node if there is no order. */
-    int node() {
+    NodeId node() {
         Assignment now = assignment;
         return now == null ? self : now.nodeId();
     }

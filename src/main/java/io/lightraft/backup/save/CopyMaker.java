@@ -4,6 +4,7 @@ import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.place.api.Place;
 import io.lightraft.backup.place.api.PlaceSettings;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.sql.state.DatabaseCopies;
@@ -60,7 +61,7 @@ final class CopyMaker implements AutoCloseable {
     /**
      * @param directory where temporary files go; emptied when the node starts
      */
-    CopyMaker(Source source, Place place, PlaceSettings settings, Path directory, int nodeId) {
+    CopyMaker(Source source, Place place, PlaceSettings settings, Path directory, NodeId nodeId) {
         this.source = source;
         this.place = place;
         this.settings = settings;

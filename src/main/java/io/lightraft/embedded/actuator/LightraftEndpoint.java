@@ -1,6 +1,7 @@
 package io.lightraft.embedded.actuator;
 
 import io.lightraft.embedded.EmbeddedNode;
+import io.lightraft.id.NodeId;
 import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.ContentHashes;
@@ -44,6 +45,9 @@ public final class LightraftEndpoint {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /** Has a plain number as its id, because the application's JSON mapper may ignore the annotations of NodeId. */
+    public record NodeHash(int nodeId, @Nullable String hash, @Nullable Boolean equal) {}
+
     private final EmbeddedNode node;
 
     LightraftEndpoint(EmbeddedNode node) {
@@ -85,7 +89,7 @@ public final class LightraftEndpoint {
                 case "skip", "allow" ->
                     index == null
                             ? refusal(400, "name the entry that it is about: {\"index\": 17}")
-                            : skipOrAllow(operation, index, missing == null ? List.of() : numbers(missing));
+                            : skipOrAllow(operation, index, missing == null ? List.of() : nodeIds(missing));
                 default -> refusal(404, "there are verify, leader, add, remove, skip and allow");
             };
         } catch (ReplicaException.Stopped e) {
@@ -95,11 +99,11 @@ public final class LightraftEndpoint {
         }
     }
 
-    private static List<Integer> numbers(String text) {
+    private static List<NodeId> nodeIds(String text) {
         return Pattern.compile("\\d{1,9}")
                 .matcher(text)
                 .results()
-                .map(number -> Integer.valueOf(number.group()))
+                .map(number -> NodeId.of(Integer.parseInt(number.group())))
                 .toList();
     }
 
@@ -121,7 +125,7 @@ public final class LightraftEndpoint {
     }
 
     private WebEndpointResponse<Map<String, @Nullable Object>> skipOrAllow(
-            String operation, long index, List<Integer> missing) {
+            String operation, long index, List<NodeId> missing) {
         if (operation.equals("skip")) {
             Replica<?> replica = part(Replica.class);
             await(replica.skip(index, missing, TIMEOUT));
@@ -148,7 +152,11 @@ public final class LightraftEndpoint {
         Map<String, @Nullable Object> answer = new LinkedHashMap<>();
         answer.put("index", hashes.index());
         answer.put("equal", hashes.equal());
-        answer.put("nodes", hashes.nodes());
+        answer.put(
+                "nodes",
+                hashes.nodes().stream()
+                        .map(one -> new NodeHash(one.nodeId().index(), one.hash(), one.equal()))
+                        .toList());
         return answer;
     }
 

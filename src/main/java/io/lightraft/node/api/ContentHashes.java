@@ -1,5 +1,6 @@
 package io.lightraft.node.api;
 
+import io.lightraft.id.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,5 +19,5 @@ public record ContentHashes(long index, @Nullable Boolean equal, List<OfNode> no
      *     majority agrees
      */
     public record OfNode(
-            int nodeId, @Nullable String hash, @Nullable Boolean equal) {}
+            NodeId nodeId, @Nullable String hash, @Nullable Boolean equal) {}
 }

@@ -1,10 +1,11 @@
 package io.lightraft.node.api;
 
+import io.lightraft.id.NodeId;
 import java.util.concurrent.ThreadFactory;
 import org.slf4j.MDC;
 
 /** Creates a node's daemon threads. They are named like {@code n0-NAME}, and their log lines carry the node id. */
-public record DaemonThreads(int nodeId, String name) implements ThreadFactory {
+public record DaemonThreads(NodeId nodeId, String name) implements ThreadFactory {
 
     /**
      * The stack size of every thread that runs SQL. SQLite recurses over the wildcards of a pattern, generated columns
@@ -21,7 +22,7 @@ public record DaemonThreads(int nodeId, String name) implements ThreadFactory {
         Thread thread = new Thread(
                 null,
                 () -> {
-                    MDC.put("node", Integer.toString(nodeId));
+                    MDC.put("node", nodeId.toString());
                     task.run();
                 },
                 "n" + nodeId + "-" + name,

@@ -1,21 +1,21 @@
 package io.lightraft.node.api;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 
 /**
  * A node of the cluster and where it can be reached. Addresses are {@code host:port}.
  *
- * @param nodeId its index in {@code lightraft.toml}; its raft id is one more
+ * @param nodeId its index in {@code lightraft.toml}
  * @param staysLearner an operator has demoted it, so it is not promoted automatically
  */
-public record Member(int nodeId, String clientAddress, String rpcAddress, String httpAddress, boolean staysLearner) {
+public record Member(NodeId nodeId, String clientAddress, String rpcAddress, String httpAddress, boolean staysLearner) {
 
-    public Member(int nodeId, String clientAddress, String rpcAddress, String httpAddress) {
+    public Member(NodeId nodeId, String clientAddress, String rpcAddress, String httpAddress) {
         this(nodeId, clientAddress, rpcAddress, httpAddress, false);
     }
 
     public long raftId() {
-        return RaftIds.of(nodeId);
+        return nodeId.raftId();
     }
 
     public Member stayingLearner(boolean stays) {

@@ -1,5 +1,6 @@
 package io.lightraft.node.api;
 
+import io.lightraft.id.NodeId;
 import java.util.List;
 
 /**
@@ -13,7 +14,7 @@ import java.util.List;
  * @param remove node ids of members to remove
  */
 public record MemberRequest(
-        List<NodeAddresses> add, List<Integer> promote, List<Integer> demote, List<Integer> remove) {
+        List<NodeAddresses> add, List<NodeId> promote, List<NodeId> demote, List<NodeId> remove) {
 
     public MemberRequest {
         add = List.copyOf(add);
@@ -26,15 +27,15 @@ public record MemberRequest(
         return new MemberRequest(List.of(node), List.of(), List.of(), List.of());
     }
 
-    public static MemberRequest promote(int nodeId) {
+    public static MemberRequest promote(NodeId nodeId) {
         return new MemberRequest(List.of(), List.of(nodeId), List.of(), List.of());
     }
 
-    public static MemberRequest demote(int nodeId) {
+    public static MemberRequest demote(NodeId nodeId) {
         return new MemberRequest(List.of(), List.of(), List.of(nodeId), List.of());
     }
 
-    public static MemberRequest remove(int nodeId) {
+    public static MemberRequest remove(NodeId nodeId) {
         return new MemberRequest(List.of(), List.of(), List.of(), List.of(nodeId));
     }
 

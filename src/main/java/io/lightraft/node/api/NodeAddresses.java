@@ -1,24 +1,24 @@
 package io.lightraft.node.api;
 
 import io.lightraft.advice.HowTo;
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A node's addresses in a request, each as {@code host:port}. Those that the request leaves out are null. */
 public record NodeAddresses(
-        int nodeId,
+        NodeId nodeId,
         @Nullable String clientAddress,
         @Nullable String rpcAddress,
         @Nullable String httpAddress) {
 
-    public static NodeAddresses unsaid(int nodeId) {
+    public static NodeAddresses unsaid(NodeId nodeId) {
         return new NodeAddresses(nodeId, null, null, null);
     }
 
     public long raftId() {
-        return RaftIds.of(nodeId);
+        return nodeId.raftId();
     }
 
     public boolean saysNothing() {

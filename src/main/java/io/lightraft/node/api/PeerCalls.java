@@ -1,5 +1,6 @@
 package io.lightraft.node.api;
 
+import io.lightraft.id.NodeId;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -9,9 +10,8 @@ public interface PeerCalls {
     /**
      * Sends a request to another node, and blocks until the response arrives.
      *
-     * @param nodeId the other node's index
      * @param json the request
      * @throws IOException when there is no response within the timeout; the other node may have done what was asked
      */
-    byte[] call(int nodeId, byte[] json, Duration timeout) throws IOException;
+    byte[] call(NodeId nodeId, byte[] json, Duration timeout) throws IOException;
 }

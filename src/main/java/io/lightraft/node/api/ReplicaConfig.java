@@ -1,6 +1,6 @@
 package io.lightraft.node.api;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -17,7 +17,7 @@ import java.util.function.IntPredicate;
  *     members know may come into force; must not block
  */
 public record ReplicaConfig(
-        int nodeId,
+        NodeId nodeId,
         List<Member> members,
         int tickMillis,
         int heartbeatTicks,
@@ -33,7 +33,7 @@ public record ReplicaConfig(
 
     /** Creates settings that put a newer version of the rules in force as soon as all members know it. */
     public ReplicaConfig(
-            int nodeId,
+            NodeId nodeId,
             List<Member> members,
             int tickMillis,
             int heartbeatTicks,
@@ -52,7 +52,7 @@ public record ReplicaConfig(
      * heartbeats, so that random election timeouts, which are whole ticks, seldom collide.
      */
     public static ReplicaConfig of(
-            int nodeId, List<Member> members, int heartbeatIntervalMillis, int electionTimeoutMillis, long logEntries) {
+            NodeId nodeId, List<Member> members, int heartbeatIntervalMillis, int electionTimeoutMillis, long logEntries) {
         int tickMillis = Math.max(1, heartbeatIntervalMillis / TICKS_PER_HEARTBEAT);
         return new ReplicaConfig(
                 nodeId,
@@ -64,6 +64,6 @@ public record ReplicaConfig(
     }
 
     public long raftId() {
-        return RaftIds.of(nodeId);
+        return nodeId.raftId();
     }
 }

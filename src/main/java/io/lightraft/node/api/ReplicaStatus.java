@@ -1,5 +1,6 @@
 package io.lightraft.node.api;
 
+import io.lightraft.id.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param counts numbers for monitoring
  */
 public record ReplicaStatus(
-        int nodeId,
+        NodeId nodeId,
         NodeRole role,
         long term,
-        @Nullable Integer leaderId,
+        @Nullable NodeId leaderId,
         long commitIndex,
         long lastApplied,
         long lastLogIndex,
@@ -54,7 +55,7 @@ public record ReplicaStatus(
 
     private ReplicaStatus notReady(
             NodeRole newRole,
-            @Nullable Integer newLeaderId,
+            @Nullable NodeId newLeaderId,
             @Nullable String newFailure,
             @Nullable String newImpediment,
             @Nullable String newClocks) {

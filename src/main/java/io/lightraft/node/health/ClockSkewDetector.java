@@ -1,6 +1,6 @@
 package io.lightraft.node.health;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import io.lightraft.transport.frame.Frame;
 import io.lightraft.transport.frame.FrameSender;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class ClockSkewDetector {
     public String differences() {
         String text = peers.entrySet().stream()
                 .filter(peer -> Math.abs(peer.getValue().millis()) > MAX_SKEW_MILLIS)
-                .map(peer -> "that of node " + RaftIds.node(peer.getKey()) + " is "
+                .map(peer -> "that of node " + NodeId.ofRaftId(peer.getKey()) + " is "
                         + inWords(peer.getValue().millis()) + " this node's")
                 .collect(Collectors.joining(", "));
         return text.isEmpty() ? null : "the clocks differ: " + text;

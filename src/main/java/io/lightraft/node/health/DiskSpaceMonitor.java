@@ -1,5 +1,6 @@
 package io.lightraft.node.health;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.RepeatedTask;
 import java.io.IOException;
@@ -41,7 +42,7 @@ public final class DiskSpaceMonitor implements AutoCloseable {
      * @param lowOnDisk called with a description when less space is free, and with null when there is enough again
      */
     public DiskSpaceMonitor(
-            int nodeId,
+            NodeId nodeId,
             List<Path> directories,
             long minFreeBytes,
             Consumer<Throwable> lost,

@@ -1,13 +1,13 @@
 package io.lightraft.node.health;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.ContentHashes.OfNode;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.raft.api.ConfState;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.transport.frame.Frame;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -253,7 +253,7 @@ public final class DivergenceDetector {
         } else if (majority != null || last || comparison.isComplete()) {
             List<String> others = comparison.reports.entrySet().stream()
                     .filter(entry -> !entry.getValue().hash().equals(own.hash()))
-                    .map(entry -> "node " + RaftIds.node(entry.getKey()))
+                    .map(entry -> "node " + NodeId.ofRaftId(entry.getKey()))
                     .toList();
             alarm = subject;
             quarantine.alarm(what + " differs between the nodes as of index " + subject.index() + ": "
@@ -279,7 +279,7 @@ public final class DivergenceDetector {
         for (long id : membership.get().members()) {
             Report report = comparison.reports.get(id);
             nodes.add(new OfNode(
-                    RaftIds.node(id),
+                    NodeId.ofRaftId(id),
                     report == null ? null : report.hash(),
                     report == null || majority == null ? null : (Boolean) majority.equals(report.hash())));
         }

@@ -1,7 +1,7 @@
 package io.lightraft.node.health;
 
 import io.lightraft.advice.HowTo;
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -41,7 +41,7 @@ public final class MathFingerprints {
         alarms.setMathWarning(
                 others.isEmpty()
                         ? null
-                        : RaftIds.names(others.keySet()) + (others.size() == 1 ? " computes" : " compute")
+                        : NodeId.namesOfRaftIds(others.keySet()) + (others.size() == 1 ? " computes" : " compute")
                                 + " sin(), exp() and their like with other last digits than this node: the processor or the C"
                                 + " library differs. Rows that store such results may differ between nodes until "
                                 + HowTo.COMPARE + ".");

@@ -1,6 +1,7 @@
 package io.lightraft.node.membership;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.state.StateMachine;
@@ -8,7 +9,6 @@ import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.Message;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.raft.api.SnapshotMetadata;
 import io.lightraft.transport.frame.Frame;
 import io.lightraft.transport.frame.Frame.Standing;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -241,16 +240,16 @@ public final class ClusterBootstrap {
 
     /** Explains why there may never be a leader. Empty while the leader may just not have answered yet. */
     private String whyNoLeaderComes() {
-        List<Integer> blank = config.members().stream()
+        List<NodeId> blank = config.members().stream()
                 .filter(member -> member.raftId() == config.raftId() || others.get(member.raftId()) == Standing.BLANK)
                 .map(Member::nodeId)
                 .toList();
         int nodes = config.members().size();
         boolean enoughHaveData = nodes - blank.size() > nodes / 2;
-        if (enoughHaveData || ticksBesideCluster <= ADVICE_ELECTION_TIMEOUTS * config.electionTimeoutTicks()) {
+        if (enoughHaveData || ticksBesideCluster <= (long) ADVICE_ELECTION_TIMEOUTS * config.electionTimeoutTicks()) {
             return "";
         }
-        return ". There can be none while a majority has no data: " + names(blank)
+        return ". There can be none while a majority has no data: " + NodeId.names(blank)
                 + ". If their disks are lost for good, see " + HowTo.RECOVER;
     }
 
@@ -278,7 +277,7 @@ public final class ClusterBootstrap {
     }
 
     /** Returns the node ids of the nodes in {@code lightraft.toml} that have not been heard from. */
-    private List<Integer> missing() {
+    private List<NodeId> missing() {
         return config.members().stream()
                 .filter(member -> member.raftId() != config.raftId() && !others.containsKey(member.raftId()))
                 .map(Member::nodeId)
@@ -317,7 +316,7 @@ public final class ClusterBootstrap {
                     + " on any node of it" + HowTo.UNLESS_COUNTED;
         }
         if (unknownNode != 0 && !others.containsValue(Standing.FORMED)) {
-            return node + " has no data, and takes part in no new cluster, as node " + RaftIds.node(unknownNode)
+            return node + " has no data, and takes part in no new cluster, as node " + NodeId.ofRaftId(unknownNode)
                     + " of an existing one knows it. Name that node in " + HowTo.NAME_NODES
                     + ", and start this one again";
         }
@@ -329,16 +328,16 @@ public final class ClusterBootstrap {
                     + (config.members().size() == 1
                             ? "alone"
                             : "with all nodes of " + HowTo.NAME_NODES + ": "
-                                    + names(config.members().stream()
+                                    + NodeId.names(config.members().stream()
                                             .map(Member::nodeId)
                                             .toList()));
         }
-        List<Integer> missing = missing();
+        List<NodeId> missing = missing();
         if (missing.isEmpty()) {
             return node + " has no data: it is about to begin a new cluster";
         }
-        String theOthers = names(missing);
-        if (ticks <= ADVICE_ELECTION_TIMEOUTS * config.electionTimeoutTicks()) {
+        String theOthers = NodeId.names(missing);
+        if (ticks <= (long) ADVICE_ELECTION_TIMEOUTS * config.electionTimeoutTicks()) {
             return node + " has no data: it waits for " + theOthers + " to begin a new cluster with";
         }
         String them = missing.size() == 1 ? "it" : "them";
@@ -351,9 +350,5 @@ public final class ClusterBootstrap {
                 + " on all nodes (the numbers of the others may change), and add "
                 + them
                 + " later with " + HowTo.ADD_MEMBER;
-    }
-
-    private static String names(List<Integer> nodes) {
-        return "node " + nodes.stream().map(String::valueOf).collect(Collectors.joining(", node "));
     }
 }

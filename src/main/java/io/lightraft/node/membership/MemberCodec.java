@@ -1,5 +1,6 @@
 package io.lightraft.node.membership;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -40,7 +41,7 @@ public final class MemberCodec {
             out.writeByte(VERSION);
             out.writeShort(members.size());
             for (Member member : members) {
-                out.writeInt(member.nodeId());
+                out.writeInt(member.nodeId().index());
                 out.writeBoolean(member.staysLearner());
                 out.writeUTF(member.clientAddress());
                 out.writeUTF(member.rpcAddress());
@@ -70,7 +71,7 @@ public final class MemberCodec {
             int count = in.readUnsignedShort();
             List<Member> members = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                int nodeId = in.readInt();
+                NodeId nodeId = NodeId.of(in.readInt());
                 boolean staysLearner = in.readBoolean();
                 members.add(new Member(nodeId, in.readUTF(), in.readUTF(), in.readUTF(), staysLearner));
             }

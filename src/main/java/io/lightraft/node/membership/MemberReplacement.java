@@ -1,11 +1,11 @@
 package io.lightraft.node.membership;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeAddresses;
 import io.lightraft.node.membership.MembershipChanges.Lag;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
-import io.lightraft.raft.api.RaftIds;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -49,9 +49,9 @@ final class MemberReplacement {
     /** Step 2: describes which new nodes still have to catch up. Empty when all have. */
     String behind(LongFunction<Lag> lag) {
         return newVoters().stream()
-                .filter(node -> lag.apply(RaftIds.of(node)) != Lag.SMALL)
+                .filter(node -> lag.apply(node.raftId()) != Lag.SMALL)
                 .map(node -> "node " + node
-                        + (lag.apply(RaftIds.of(node)) == Lag.UNKNOWN
+                        + (lag.apply(node.raftId()) == Lag.UNKNOWN
                                 ? " (nothing was heard of it)"
                                 : " (it is behind)"))
                 .collect(Collectors.joining(", "));
@@ -66,12 +66,12 @@ final class MemberReplacement {
         return rules.changes(exchangeWith(newVoters())).changes().isEmpty();
     }
 
-    private MemberRequest exchangeWith(List<Integer> added) {
-        List<Integer> promoted = Stream.concat(added.stream(), request.promote().stream())
+    private MemberRequest exchangeWith(List<NodeId> added) {
+        List<NodeId> promoted = Stream.concat(added.stream(), request.promote().stream())
                 .filter(node -> !isVoter(node))
                 .toList();
-        List<Integer> demoted = request.demote().stream()
-                .filter(node -> !rules.staysLearner(RaftIds.of(node)))
+        List<NodeId> demoted = request.demote().stream()
+                .filter(node -> !rules.staysLearner(node.raftId()))
                 .toList();
         // When the new nodes are members, and none of the old ones is, an earlier request has completed this.
         boolean removed = missing().isEmpty() && request.remove().stream().noneMatch(this::isMember);
@@ -82,19 +82,19 @@ final class MemberReplacement {
         return request.add().stream().filter(place -> !rules.isMemberAt(place)).toList();
     }
 
-    private List<Integer> newVoters() {
+    private List<NodeId> newVoters() {
         return request.add().stream()
                 .map(NodeAddresses::nodeId)
                 .filter(node -> !isVoter(node))
                 .toList();
     }
 
-    private boolean isVoter(int node) {
-        return members().voters().contains(RaftIds.of(node));
+    private boolean isVoter(NodeId node) {
+        return members().voters().contains(node.raftId());
     }
 
-    private boolean isMember(int node) {
-        return members().members().contains(RaftIds.of(node));
+    private boolean isMember(NodeId node) {
+        return members().members().contains(node.raftId());
     }
 
     private ConfState members() {

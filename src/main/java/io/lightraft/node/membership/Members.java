@@ -1,9 +1,9 @@
 package io.lightraft.node.membership;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.raft.api.ConfState;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.raft.confchange.ConfChange;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -194,7 +194,7 @@ public final class Members {
     /** Returns the members of a configuration, ordered by id. Unknown addresses are empty. */
     public List<Member> in(ConfState membership) {
         return membership.members().stream()
-                .map(id -> Objects.requireNonNullElseGet(find(id), () -> new Member(RaftIds.node(id), "", "", "")))
+                .map(id -> Objects.requireNonNullElseGet(find(id), () -> new Member(NodeId.ofRaftId(id), "", "", "")))
                 .toList();
     }
 }

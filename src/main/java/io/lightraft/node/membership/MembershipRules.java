@@ -1,6 +1,7 @@
 package io.lightraft.node.membership;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.HostPort;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRequest;
@@ -8,7 +9,6 @@ import io.lightraft.node.api.NodeAddresses;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.raft.confchange.ConfChange.Change;
 import io.lightraft.raft.confchange.ConfChange.Kind;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ final class MembershipRules {
             addresses.add(moves ? moved(place) : place.completedBy(members.inFileOrRemoved(place.raftId())));
             changes.add(new Change(moves ? Kind.UPDATE : Kind.ADD_LEARNER, place.raftId()));
         }
-        for (int node : request.promote()) {
+        for (NodeId node : request.promote()) {
             Member member = member(node, " Add it first, with " + HowTo.ADD_MEMBER + ".");
             if (now.voters().contains(member.raftId())) {
                 throw new ReplicaException.Rejected("node " + node + " is a voter already.");
@@ -76,7 +76,7 @@ final class MembershipRules {
                 addresses.add(member.stayingLearner(false));
             }
         }
-        for (int node : request.demote()) {
+        for (NodeId node : request.demote()) {
             Member member = member(node, SEE);
             if (member.staysLearner()) {
                 throw new ReplicaException.Rejected("node " + node + " is a learner already, and stays one.");
@@ -85,14 +85,14 @@ final class MembershipRules {
             changes.add(new Change(votes ? Kind.ADD_LEARNER : Kind.UPDATE, member.raftId()));
             addresses.add(member.stayingLearner(true));
         }
-        for (int node : request.remove()) {
+        for (NodeId node : request.remove()) {
             changes.add(new Change(Kind.REMOVE, member(node, SEE).raftId()));
         }
         return new Step(changes, addresses);
     }
 
-    private Member member(int node, String advice) {
-        Member member = members.find(RaftIds.of(node));
+    private Member member(NodeId node, String advice) {
+        Member member = members.find(node.raftId());
         if (member == null || !raft.confState().members().contains(member.raftId())) {
             throw new ReplicaException.Rejected("node " + node + " is no member." + advice);
         }
@@ -154,7 +154,7 @@ final class MembershipRules {
                 .filter(id -> id != raft.id() && !isConnected.test(id))
                 .toList();
         if (!after.equals(before) && missing.size() >= (after.size() + 1) / 2) {
-            throw new ReplicaException.Busy("there is no connection to " + RaftIds.names(missing)
+            throw new ReplicaException.Busy("there is no connection to " + NodeId.namesOfRaftIds(missing)
                     + ", and without it the voters would be no majority: no write, and no change of the members, would get"
                     + " through any more. Start what is missing, or remove it first."
                     + SEE);
@@ -166,7 +166,7 @@ final class MembershipRules {
      * messages.
      */
     private void refuseSharedAddresses(List<Member> changed) {
-        Map<Integer, Member> after = new LinkedHashMap<>();
+        Map<NodeId, Member> after = new LinkedHashMap<>();
         members.list().forEach(member -> after.put(member.nodeId(), member));
         changed.forEach(member -> after.remove(member.nodeId()));
         changed.forEach(member -> after.put(member.nodeId(), member));

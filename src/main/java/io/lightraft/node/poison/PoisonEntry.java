@@ -1,12 +1,12 @@
 package io.lightraft.node.poison;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.health.NodeHealth;
 import io.lightraft.node.health.PeerContacts;
 import io.lightraft.node.poison.StuckEntry.Remedy;
 import io.lightraft.raft.Raft;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.transport.frame.Frame;
 import io.lightraft.transport.frame.Frame.Fate;
 import io.lightraft.transport.frame.FrameSender;
@@ -246,7 +246,7 @@ public final class PoisonEntry {
      * later membership change, and must not be elected before they have applied it.
      */
     private boolean isLeaderlessTooLong() {
-        return leaderlessTicks > 2 * patientTicks;
+        return leaderlessTicks > 2L * patientTicks;
     }
 
     /**
@@ -433,7 +433,7 @@ public final class PoisonEntry {
         if (now.remedy() == Remedy.TRIES_AGAIN) {
             return "It is tried once more.";
         } else if (donor != 0) {
-            return "This node waits for a copy of the state of node " + RaftIds.node(donor) + ".";
+            return "This node waits for a copy of the state of node " + NodeId.ofRaftId(donor) + ".";
         } else if (now.remedy() == Remedy.IN_DOUBT) {
             return "It may have been applied before this machine lost its power or its disk. If no node has it, let all go on"
                     + " without it: " + HowTo.SKIP + " {\"index\":" + now.index() + "}.";
@@ -448,10 +448,10 @@ public final class PoisonEntry {
         return "It is left out once all members say that they can't apply it either; there is no word of "
                 + names(unheard)
                 + " yet. If that is lost for good: " + HowTo.SKIP + " {\"index\":" + now.index() + ",\"missing\":"
-                + HowTo.json(unheard.stream().map(RaftIds::node).toList()) + "}.";
+                + HowTo.json(unheard.stream().map(NodeId::ofRaftId).toList()) + "}.";
     }
 
     private static String names(Collection<Long> ids) {
-        return ids.isEmpty() ? "nobody else" : RaftIds.names(ids);
+        return ids.isEmpty() ? "nobody else" : NodeId.namesOfRaftIds(ids);
     }
 }

@@ -1,10 +1,10 @@
 package io.lightraft.node.proposal;
 
 import io.lightraft.advice.HowTo;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.state.EntryHeader;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.transport.frame.Frame;
 import io.lightraft.transport.frame.Frame.ProposalReply;
 import java.util.ArrayDeque;
@@ -182,12 +182,12 @@ public final class ProposalOrigin<R> {
     static String whyRefused(ProposalReply reply, long leaderId) {
         return switch (reply) {
             case DISK_FULL ->
-                "disk full on node " + RaftIds.node(leaderId)
+                "disk full on node " + NodeId.ofRaftId(leaderId)
                         + ", which leads and takes no writes (or another program holds its database, or it can't apply an"
                         + " entry: its impediment in GET /actuator/raft tells). Nothing was done; make room there, and"
                         + " retry.";
             case UNREADABLE ->
-                "node " + RaftIds.node(leaderId)
+                "node " + NodeId.ofRaftId(leaderId)
                         + ", which leads, runs an older release, which can't read this write. Nothing was"
                         + " done; upgrade that node, or let an upgraded one lead (" + HowTo.LET_LEAD + ").";
             case TRANSFERRING -> "busy: leadership is being handed over. Nothing was done; retry a little later.";

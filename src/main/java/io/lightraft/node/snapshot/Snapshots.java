@@ -1,11 +1,11 @@
 package io.lightraft.node.snapshot;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.DurationStats;
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.raft.api.Message;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.raft.api.Snapshot;
 import io.lightraft.raft.api.SnapshotMetadata;
 import io.lightraft.storage.DurableLog;
@@ -92,7 +92,7 @@ public final class Snapshots implements AutoCloseable {
      *
      * @param sender must be closed by its owner
      */
-    public Snapshots(SnapshotFiles files, StateFile state, DurableLog log, SnapshotSender sender, int nodeId) {
+    public Snapshots(SnapshotFiles files, StateFile state, DurableLog log, SnapshotSender sender, NodeId nodeId) {
         this.files = files;
         this.state = state;
         this.log = log;
@@ -211,7 +211,7 @@ public final class Snapshots implements AutoCloseable {
 
     private void deliver(Message.InstallSnapshot message) {
         boolean delivered = false;
-        String what = "the snapshot for node " + RaftIds.node(message.to()) + " did not arrive";
+        String what = "the snapshot for node " + NodeId.ofRaftId(message.to()) + " did not arrive";
         SnapshotFile made = acquire(message.snapshot().metadata().index());
         try {
             if (made != null) {
@@ -219,7 +219,7 @@ public final class Snapshots implements AutoCloseable {
                 delivered = true;
                 logger.info(
                         "node {} has the snapshot of index {}",
-                        RaftIds.node(message.to()),
+                        NodeId.ofRaftId(message.to()),
                         made.metadata().index());
             }
             failures.remove(what);

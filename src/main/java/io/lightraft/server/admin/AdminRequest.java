@@ -1,5 +1,6 @@
 package io.lightraft.server.admin;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.DurationText;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,12 +54,12 @@ record AdminRequest(ServerRequest request) {
     }
 
     /** Returns the node id in the path. */
-    int pathNodeId() {
+    NodeId pathNodeId() {
         String text = request.pathVariable("id");
         if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > MAX_NODE_ID) {
             throw Problem.badRequest("'" + text + "' is not the index of a node, a number from 0 to " + MAX_NODE_ID + ".");
         }
-        return Integer.parseInt(text);
+        return NodeId.of(Integer.parseInt(text));
     }
 
     byte[] body() throws IOException {
@@ -83,7 +84,7 @@ record AdminRequest(ServerRequest request) {
     }
 
     /** Returns the node id in the body, which must have no other field. */
-    int nodeId() throws IOException {
+    NodeId nodeId() throws IOException {
         JsonNode json = json();
         JsonNode id = json.get("nodeId");
         if (id == null || json.size() != 1) {
@@ -92,10 +93,10 @@ record AdminRequest(ServerRequest request) {
         return nodeId(id);
     }
 
-    static int nodeId(JsonNode id) {
+    static NodeId nodeId(JsonNode id) {
         if (!id.isInt() || id.asInt() < 0 || id.asInt() > MAX_NODE_ID) {
             throw Problem.badRequest("nodeId must be the index of a node, a number from 0 to " + MAX_NODE_ID + ".");
         }
-        return id.asInt();
+        return NodeId.of(id.asInt());
     }
 }

@@ -40,7 +40,7 @@ final class LeaderForwarding {
     /** @param here answers the request when this node is the leader */
     ServerResponse filter(ServerRequest request, HandlerFunction<ServerResponse> here) throws Exception {
         ReplicaStatus now = status.get();
-        if (now.leaderId() != null && now.leaderId() == now.nodeId()) {
+        if (now.nodeId().equals(now.leaderId())) {
             return here.handle(request);
         }
         Duration timeout = new AdminRequest(request).timeout();

@@ -1,5 +1,6 @@
 package io.lightraft.server.admin;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.HostPort;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeAddresses;
@@ -63,7 +64,7 @@ final class MemberBodies {
                 all(json, "promote", AdminRequest::nodeId),
                 all(json, "demote", AdminRequest::nodeId),
                 all(json, "remove", AdminRequest::nodeId));
-        List<Integer> named = new ArrayList<>(request.promote());
+        List<NodeId> named = new ArrayList<>(request.promote());
         named.addAll(request.demote());
         named.addAll(request.remove());
         request.add().forEach(node -> named.add(node.nodeId()));

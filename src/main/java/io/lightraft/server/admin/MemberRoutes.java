@@ -1,5 +1,6 @@
 package io.lightraft.server.admin;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.FileSizes;
 import io.lightraft.node.api.MemberRequest;
@@ -84,7 +85,7 @@ final class MemberRoutes {
     }
 
     private Object transfer(AdminRequest request) throws Exception {
-        int to = request.nodeId();
+        NodeId to = request.nodeId();
         replica.transferLeadership(to, request.timeout()).get();
         return Map.of("leaderId", to);
     }

@@ -1,5 +1,6 @@
 package io.lightraft.server.admin;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.Replica;
 import io.lightraft.sql.api.Registrar;
 import io.lightraft.sql.state.RefusedStatements;
@@ -64,7 +65,7 @@ final class SkipRoutes {
                     "the body must be {\"index\":N,\"missing\":[nodeId, …]}, with the index of the entry and"
                             + " the nodes that can't answer any more.");
         }
-        List<Integer> nodes = missing.valueStream().map(AdminRequest::nodeId).toList();
+        List<NodeId> nodes = missing.valueStream().map(AdminRequest::nodeId).toList();
         replica.skip(index.asLong(), nodes, request.timeoutOr(DEFAULT_TIMEOUT)).get();
         return leftOut();
     }

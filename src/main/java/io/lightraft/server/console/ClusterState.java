@@ -1,6 +1,7 @@
 package io.lightraft.server.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRole;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
@@ -20,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterState(
         String cluster,
-        int nodeId,
+        NodeId nodeId,
         long time,
         State state,
         String summary,
 
-        @JsonInclude(JsonInclude.Include.ALWAYS) @Nullable Integer leaderId,
+        @JsonInclude(JsonInclude.Include.ALWAYS) @Nullable NodeId leaderId,
 
         long term,
-        List<Integer> unanswered,
+        List<NodeId> unanswered,
         List<Node> nodes) {
 
     /** The overall health of a cluster. */
@@ -48,7 +49,7 @@ public record ClusterState(
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Node(
-            int nodeId,
+            NodeId nodeId,
             MemberRole role,
             String clientAddress,
             String rpcAddress,

@@ -1,5 +1,6 @@
 package io.lightraft.server.console;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.console.ClusterState.Node;
 import io.lightraft.server.console.ClusterState.State;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ClusterSummary(State state, String words, @Nullable Leader leader) {
 
-    record Leader(int nodeId, long term) {}
+    record Leader(NodeId nodeId, long term) {}
 
     /**
      * Sums up the reports of the members.
@@ -64,13 +65,13 @@ record ClusterSummary(State state, String words, @Nullable Leader leader) {
         Leader leader = null;
         for (Node node : nodes) {
             NodeReport report = node.report();
-            Integer led = report == null ? null : report.leaderId();
+            NodeId led = report == null ? null : report.leaderId();
             if (report != null && led != null && (leader == null || report.term() > leader.term())) {
                 leader = new Leader(led, report.term());
             }
         }
         Leader found = leader;
-        return nodes.stream().anyMatch(node -> found != null && node.nodeId() == found.nodeId() && node.isPresent())
+        return nodes.stream().anyMatch(node -> found != null && node.nodeId().equals(found.nodeId()) && node.isPresent())
                 ? found
                 : null;
     }
@@ -120,11 +121,10 @@ record ClusterSummary(State state, String words, @Nullable Leader leader) {
         return report != null
                 && report.isUp()
                 && report.term() == leader.term()
-                && report.leaderId() != null
-                && report.leaderId() == leader.nodeId();
+                && leader.nodeId().equals(report.leaderId());
     }
 
-    private static String name(int nodeId) {
+    private static String name(NodeId nodeId) {
         return "node " + nodeId;
     }
 

@@ -1,6 +1,7 @@
 package io.lightraft.server.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.console.ClusterState.Node;
 import io.lightraft.server.console.NodeQuestions.Question;
@@ -20,14 +21,14 @@ public final class ClusterView {
      * @param slowMillis the duration from which a statement counts as slow on that node; null if none ever does
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record NodeSlowStatements(int nodeId, @Nullable Long slowMillis, List<SlowStatement> statements) {}
+    public record NodeSlowStatements(NodeId nodeId, @Nullable Long slowMillis, List<SlowStatement> statements) {}
 
     /**
      * The slow statements of all nodes.
      *
      * @param unanswered the members that gave no answer
      */
-    public record SlowStatementReport(List<Integer> unanswered, List<NodeSlowStatements> nodes) {}
+    public record SlowStatementReport(List<NodeId> unanswered, List<NodeSlowStatements> nodes) {}
 
     private final String cluster;
     private final NodeAnswers answers;
@@ -53,7 +54,7 @@ public final class ClusterView {
 
     private ClusterState readState() {
         ReplicaStatus now = answers.status();
-        Map<Integer, @Nullable NodeReport> reports = answers.ask(now, Question.REPORT, NodeReport.class);
+        Map<NodeId, @Nullable NodeReport> reports = answers.ask(now, Question.REPORT, NodeReport.class);
         long committed = newest(reports);
         List<Node> nodes = now.members().stream()
                 .map(member -> {
@@ -79,7 +80,7 @@ public final class ClusterView {
                 nodes);
     }
 
-    private static long newest(Map<Integer, @Nullable NodeReport> reports) {
+    private static long newest(Map<NodeId, @Nullable NodeReport> reports) {
         long newest = 0;
         for (NodeReport report : reports.values()) {
             newest = report == null ? newest : Math.max(newest, report.commitIndex());
@@ -89,7 +90,7 @@ public final class ClusterView {
 
     private SlowStatementReport readSlowStatements() {
         ReplicaStatus now = answers.status();
-        Map<Integer, @Nullable SlowAnswer> told = answers.ask(now, Question.SLOW_STATEMENTS, SlowAnswer.class);
+        Map<NodeId, @Nullable SlowAnswer> told = answers.ask(now, Question.SLOW_STATEMENTS, SlowAnswer.class);
         List<NodeSlowStatements> nodes = new ArrayList<>();
         told.forEach((id, answer) -> {
             if (answer != null) {
@@ -99,7 +100,7 @@ public final class ClusterView {
         return new SlowStatementReport(unanswered(told), nodes);
     }
 
-    private static List<Integer> unanswered(Map<Integer, ?> answers) {
+    private static List<NodeId> unanswered(Map<NodeId, ?> answers) {
         return answers.entrySet().stream()
                 .filter(answer -> answer.getValue() == null)
                 .map(Map.Entry::getKey)

@@ -1,5 +1,6 @@
 package io.lightraft.server.console;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.PeerCalls;
@@ -29,7 +30,7 @@ public final class NodeAnswers implements AutoCloseable {
     private final NodeQuestions questions;
     private final ExecutorService threads;
 
-    public NodeAnswers(int nodeId, Supplier<ReplicaStatus> status, PeerCalls peers, NodeQuestions questions) {
+    public NodeAnswers(NodeId nodeId, Supplier<ReplicaStatus> status, PeerCalls peers, NodeQuestions questions) {
         this.status = status;
         this.peers = peers;
         this.questions = questions;
@@ -42,16 +43,16 @@ public final class NodeAnswers implements AutoCloseable {
     }
 
     /** Asks this node and all members. Returns the answers by node id, with null for a node that gave none. */
-    <A> Map<Integer, @Nullable A> ask(ReplicaStatus now, Question question, Class<A> type) {
+    <A> Map<NodeId, @Nullable A> ask(ReplicaStatus now, Question question, Class<A> type) {
         byte[] request = questions.ask(question);
-        Map<Integer, CompletableFuture<@Nullable A>> asked = new TreeMap<>();
+        Map<NodeId, CompletableFuture<@Nullable A>> asked = new TreeMap<>();
         asked.put(now.nodeId(), later(() -> questions.read(questions.answer(request), type)));
         now.members().stream()
                 .map(MemberStatus::member)
                 .map(Member::nodeId)
-                .filter(id -> id != now.nodeId())
+                .filter(id -> !id.equals(now.nodeId()))
                 .forEach(id -> asked.put(id, later(() -> questions.read(peers.call(id, request, TIMEOUT), type))));
-        Map<Integer, @Nullable A> answers = new TreeMap<>();
+        Map<NodeId, @Nullable A> answers = new TreeMap<>();
         asked.forEach((id, answer) -> answers.put(id, answer.join()));
         return answers;
     }

@@ -2,6 +2,7 @@ package io.lightraft.server.console;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.NodeHealth;
 import io.lightraft.node.api.NodeRole;
 import java.util.List;
@@ -23,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NodeReport(
-        int nodeId,
+        NodeId nodeId,
         @Nullable String version,
 
         @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) @Nullable
         NodeRole role,
 
         long term,
-        @Nullable Integer leaderId,
+        @Nullable NodeId leaderId,
         long commitIndex,
         long lastApplied,
         long lastLogIndex,

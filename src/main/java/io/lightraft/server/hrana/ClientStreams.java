@@ -1,5 +1,6 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.sql.SqlEngine;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -28,7 +29,7 @@ final class ClientStreams implements AutoCloseable {
     private record IdleStream(ClientStream stream, long bytes, long sinceNanos) {}
 
     private final SqlEngine engine;
-    private final int node;
+    private final NodeId node;
     private final SecureRandom random = new SecureRandom();
     /** The idle streams by baton, oldest first. */
     private final Map<String, IdleStream> kept = new LinkedHashMap<>();
@@ -38,17 +39,17 @@ final class ClientStreams implements AutoCloseable {
     /**
      * @param node the index of this node
      */
-    ClientStreams(SqlEngine engine, int node) {
+    ClientStreams(SqlEngine engine, NodeId node) {
         this.engine = engine;
         this.node = node;
     }
 
     /** Returns the index of the node that issued a baton; null for this node, and for a missing or malformed baton. */
     @Nullable
-    Integer otherNode(@Nullable String baton) {
+    NodeId otherNode(@Nullable String baton) {
         Matcher parts = BATON.matcher(baton == null ? "" : baton);
-        Integer named = parts.matches() ? Integer.valueOf(parts.group(1)) : null;
-        return named == null || named == node ? null : named;
+        NodeId named = parts.matches() ? NodeId.of(Integer.parseInt(parts.group(1))) : null;
+        return node.equals(named) ? null : named;
     }
 
     String newBaton() {

@@ -1,5 +1,6 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
@@ -24,7 +25,7 @@ public final class HranaApi implements AutoCloseable {
      * @param nodes forwards requests whose streams are on other nodes
      */
     public HranaApi(
-            int node,
+            NodeId node,
             SqlEngine engine,
             Supplier<ReplicaStatus> status,
             BodyReader bodies,

@@ -1,5 +1,6 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.ClientWatch;
@@ -48,7 +49,7 @@ final class StreamForwarding {
      *
      * @throws HranaException if the node gives no answer
      */
-    void forward(int node, byte[] body, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    void forward(NodeId node, byte[] body, HttpServletRequest request, HttpServletResponse response) throws IOException {
         if (request.getHeader(FORWARDED) != null) {
             throw ClientStreams.expired(); // the nodes don't agree on who is who
         }
@@ -89,7 +90,7 @@ final class StreamForwarding {
         }
     }
 
-    private static void passOn(int node, InputStream body, HttpServletResponse response) throws IOException {
+    private static void passOn(NodeId node, InputStream body, HttpServletResponse response) throws IOException {
         OutputStream out = response.getOutputStream();
         byte[] piece = new byte[PIECE_BYTES];
         try (body) {
@@ -99,7 +100,7 @@ final class StreamForwarding {
         }
     }
 
-    private static int read(int node, InputStream body, byte[] piece, HttpServletResponse response) throws IOException {
+    private static int read(NodeId node, InputStream body, byte[] piece, HttpServletResponse response) throws IOException {
         try {
             return body.read(piece);
         } catch (IOException e) {
@@ -127,12 +128,12 @@ final class StreamForwarding {
      * Whether the cluster reports a node as unreachable. A machine that has lost its power or its network closes no
      * connection, so there is no other sign.
      */
-    private boolean isLost(int node) {
+    private boolean isLost(NodeId node) {
         return status.get().members().stream()
-                .anyMatch(some -> some.member().nodeId() == node && Boolean.FALSE.equals(some.reachable()));
+                .anyMatch(some -> some.member().nodeId().equals(node) && Boolean.FALSE.equals(some.reachable()));
     }
 
-    private HttpResponse<InputStream> await(int node, CompletableFuture<HttpResponse<InputStream>> answer)
+    private HttpResponse<InputStream> await(NodeId node, CompletableFuture<HttpResponse<InputStream>> answer)
             throws IOException {
         while (true) {
             try {
@@ -151,16 +152,16 @@ final class StreamForwarding {
         }
     }
 
-    private String address(int node) {
+    private String address(NodeId node) {
         return status.get().members().stream()
                 .map(MemberStatus::member)
-                .filter(member -> member.nodeId() == node)
+                .filter(member -> member.nodeId().equals(node))
                 .findFirst()
                 .orElseThrow(ClientStreams::expired)
                 .httpAddress();
     }
 
-    private static HranaException failure(int node, @Nullable Throwable cause) {
+    private static HranaException failure(NodeId node, @Nullable Throwable cause) {
         String named = "node " + node + ", which has this stream, ";
         HranaError error;
         if (cause instanceof ConnectException) {

@@ -1,5 +1,6 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
@@ -70,7 +71,7 @@ final class StreamHandler implements HttpRequestHandler {
             HranaRequestBody body = Json.read(bytes, HranaRequestBody.class);
             RequestOptions options = RequestOptions.of(request);
             String baton = body.baton() == null ? StreamUrl.baton(request) : body.baton();
-            Integer node = streams.otherNode(baton);
+            NodeId node = streams.otherNode(baton);
             ClientStream stream = null;
             try {
                 if (node == null) {

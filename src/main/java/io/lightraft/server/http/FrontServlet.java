@@ -1,5 +1,6 @@
 package io.lightraft.server.http;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.access.Route;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
@@ -26,8 +27,8 @@ final class FrontServlet extends HttpServlet {
     private final transient List<Route> routes;
     private final transient LongAdder requests = new LongAdder();
 
-    FrontServlet(int nodeIndex, BrowserGuard guard, LoginGuard logins, List<Route> routes) {
-        node = Integer.toString(nodeIndex);
+    FrontServlet(NodeId nodeId, BrowserGuard guard, LoginGuard logins, List<Route> routes) {
+        node = nodeId.toString();
         this.guard = guard;
         this.logins = logins;
         this.routes = Route.mostSpecificFirst(routes);

@@ -1,5 +1,6 @@
 package io.lightraft.server.http;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
@@ -46,14 +47,14 @@ public final class HttpListener implements AutoCloseable {
      * Creates the listener. It doesn't listen until {@link #start}.
      *
      * @param port 0 for any free port
-     * @param nodeIndex this node's index, for the log
+     * @param nodeId this node's id, for the log
      * @param sql all routes except {@code /actuator} and {@code /admin}
      * @param tls encrypts the port; null for plain HTTP
      */
     public HttpListener(
             String host,
             int port,
-            int nodeIndex,
+            NodeId nodeId,
             BrowserGuard guard,
             Login login,
             ClientWatch clients,
@@ -61,7 +62,7 @@ public final class HttpListener implements AutoCloseable {
             @Nullable Tls tls)
             throws IOException {
         routes = Stream.concat(sql.stream(), HttpApi.managementRoutes(management).stream()).toList();
-        front = new FrontServlet(nodeIndex, guard, new LoginGuard(login), routes);
+        front = new FrontServlet(nodeId, guard, new LoginGuard(login), routes);
         server = new TomcatPort(host, port, HEAP_BYTES_PER_CONNECTION, HttpListener::configure);
         if (tls != null) {
             tls.install(server.connector(), false);

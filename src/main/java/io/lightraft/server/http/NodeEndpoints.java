@@ -120,7 +120,7 @@ final class NodeEndpoints {
         Map<String, Object> store = new LinkedHashMap<>();
         store.put("node_id", String.valueOf(now.nodeId()));
         now.members().forEach(member -> {
-            if (member.member().nodeId() == now.nodeId()) {
+            if (member.member().nodeId().equals(now.nodeId())) {
                 store.put("addr", member.member().rpcAddress());
             }
             if (member.leader()) {
@@ -147,7 +147,7 @@ final class NodeEndpoints {
                 },
                 "voter",
                 now.members().stream()
-                        .anyMatch(member -> member.voter() && member.member().nodeId() == now.nodeId()),
+                        .anyMatch(member -> member.voter() && member.member().nodeId().equals(now.nodeId())),
                 "commit_index",
                 now.commitIndex(),
                 "applied_index",

@@ -1,5 +1,7 @@
 package io.lightraft.server.tcp;
 
+import io.lightraft.id.NodeId;
+
 /** The greeting that an nc session begins with. */
 final class Banner {
 
@@ -14,7 +16,7 @@ final class Banner {
 
     private Banner() {}
 
-    static String of(int nodeId, boolean needsLogin) {
+    static String of(NodeId nodeId, boolean needsLogin) {
         return LOGO + "\nConnected to node " + nodeId + "\nA statement ends at its semicolon; .help says more.\n"
                 + (needsLogin ? "First " + SessionLogin.HOW + ".\n" : "");
     }

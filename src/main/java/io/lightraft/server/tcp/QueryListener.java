@@ -1,5 +1,6 @@
 package io.lightraft.server.tcp;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.RequestMemory;
@@ -87,17 +88,17 @@ public final class QueryListener {
     public void start() throws IOException {
         server.setReuseAddress(true);
         server.bind(new InetSocketAddress(bindAddress, bindPort), BACKLOG);
-        int nodeId = status.get().nodeId();
+        NodeId nodeId = status.get().nodeId();
         SessionThreads threads = new SessionThreads(nodeId);
         acceptor = start(nodeId, "accept", () -> accept(nodeId, threads));
         Thread unused = start(nodeId, "watchdog", this::watch);
         LOG.debug("Query listener on {}:{}", bindAddress, port());
     }
 
-    private static Thread start(int nodeId, String name, Runnable work) {
+    private static Thread start(NodeId nodeId, String name, Runnable work) {
         Thread thread = new Thread(
                 () -> {
-                    MDC.put("node", Integer.toString(nodeId));
+                    MDC.put("node", nodeId.toString());
                     work.run();
                 },
                 "n" + nodeId + "-nc-" + name);
@@ -116,7 +117,7 @@ public final class QueryListener {
         return sessions.size();
     }
 
-    private void accept(int nodeId, SessionThreads threads) {
+    private void accept(NodeId nodeId, SessionThreads threads) {
         boolean failing = false;
         while (!isStopped()) {
             try {
@@ -134,7 +135,7 @@ public final class QueryListener {
         }
     }
 
-    private void admit(Socket socket, int nodeId, SessionThreads threads) throws IOException {
+    private void admit(Socket socket, NodeId nodeId, SessionThreads threads) throws IOException {
         if (sessions.size() >= options.maxSessions()) {
             refuse(socket);
             return;

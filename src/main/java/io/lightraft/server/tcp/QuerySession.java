@@ -1,5 +1,6 @@
 package io.lightraft.server.tcp;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
@@ -47,7 +48,7 @@ final class QuerySession implements Runnable {
 
     private final Socket wire;
     private final Socket socket;
-    private final int nodeId;
+    private final NodeId nodeId;
     private final RefusedCertificates refusedCertificates;
     private final SessionThreads threads;
     private final SqlEngine engine;
@@ -73,7 +74,7 @@ final class QuerySession implements Runnable {
     QuerySession(
             Socket wire,
             Socket socket,
-            int nodeId,
+            NodeId nodeId,
             SqlEngine engine,
             RequestMemory memory,
             Supplier<ReplicaStatus> status,

@@ -1,5 +1,6 @@
 package io.lightraft.server.tcp;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
@@ -24,10 +25,10 @@ final class SessionThreads {
     private final SimpleAsyncTaskExecutor waiting;
     private final ExecutorService working;
 
-    SessionThreads(int nodeId) {
+    SessionThreads(NodeId nodeId) {
         // Lets the node's index appear in every line that the threads log.
         TaskDecorator withNode = task -> () -> {
-            MDC.put("node", Integer.toString(nodeId));
+            MDC.put("node", nodeId.toString());
             task.run();
         };
         waiting = new SimpleAsyncTaskExecutor("n" + nodeId + "-nc-") {

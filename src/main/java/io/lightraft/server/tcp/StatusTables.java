@@ -1,5 +1,6 @@
 package io.lightraft.server.tcp;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
@@ -20,10 +21,11 @@ final class StatusTables {
 
     static void status(ReplicaStatus status, TableWriter table) throws IOException {
         table.columns(columns("property", "value"));
-        row(table, "nodeId", status.nodeId());
+        row(table, "nodeId", status.nodeId().index());
         row(table, "role", status.role().name());
         row(table, "term", status.term());
-        row(table, "leaderId", status.leaderId());
+        NodeId leader = status.leaderId();
+        row(table, "leaderId", leader == null ? null : leader.index());
         row(table, "commitIndex", status.commitIndex());
         row(table, "lastApplied", status.lastApplied());
         row(table, "lastLogIndex", status.lastLogIndex());
@@ -50,7 +52,7 @@ final class StatusTables {
             Member member = each.member();
             row(
                     table,
-                    member.nodeId(),
+                    member.nodeId().index(),
                     member.clientAddress(),
                     member.rpcAddress(),
                     member.httpAddress(),

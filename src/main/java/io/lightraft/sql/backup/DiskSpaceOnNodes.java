@@ -1,6 +1,6 @@
 package io.lightraft.sql.backup;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import io.lightraft.sql.file.Directories;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +24,7 @@ public final class DiskSpaceOnNodes {
      *
      * @param freeBytes null for this node, and for a node that didn't report it
      */
-    public record Disk(int nodeId, boolean voter, @Nullable Long freeBytes) {
+    public record Disk(NodeId nodeId, boolean voter, @Nullable Long freeBytes) {
 
         boolean lacks(long bytes) {
             return freeBytes != null && freeBytes - MIN_FREE_DISK_BYTES < bytes;
@@ -89,8 +89,7 @@ public final class DiskSpaceOnNodes {
     }
 
     private static String names(List<Disk> disks) {
-        return RaftIds.names(
-                disks.stream().map(disk -> RaftIds.of(disk.nodeId())).toList());
+        return NodeId.names(disks.stream().map(Disk::nodeId).toList());
     }
 
     private static long packedBytes(Path file) throws IOException {

@@ -1,5 +1,6 @@
 package io.lightraft.sql.table;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
@@ -248,7 +249,7 @@ public final class InternalTables {
         for (Member member : members) {
             writer.execute(
                     "INSERT INTO _lightraft_members VALUES(?, ?, ?, ?, ?)",
-                    member.nodeId(),
+                    member.nodeId().index(),
                     member.clientAddress(),
                     member.rpcAddress(),
                     member.httpAddress(),
@@ -263,7 +264,11 @@ public final class InternalTables {
                 "SELECT node_id, client_address, rpc_address, http_address, stays_learner FROM _lightraft_members"
                         + " ORDER BY node_id",
                 (row, number) -> new Member(
-                        row.getInt(1), row.getString(2), row.getString(3), row.getString(4), row.getBoolean(5)));
+                        NodeId.of(row.getInt(1)),
+                        row.getString(2),
+                        row.getString(3),
+                        row.getString(4),
+                        row.getBoolean(5)));
         return new AppliedPosition(state.index(), state.term(), state.confState(), members);
     }
 

@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Command;
@@ -46,7 +47,7 @@ public final class ClientTransaction {
     /** The term in which the transaction has the write lock; 0 while it only reads. */
     private long term;
     /** The id of the node where the transaction runs; null until something has been sent. */
-    private volatile @Nullable Integer host;
+    private volatile @Nullable NodeId host;
 
     ClientTransaction(TransactionEnvironment environment, SessionValues session) {
         this.environment = environment;
@@ -91,7 +92,7 @@ public final class ClientTransaction {
      * @return COMMITTED, ENDED (refused, with the reason), GONE, or UNKNOWN if the outcome is not known in time
      */
     public TransactionReply commit(@Nullable IdempotencyKey given, Deadline deadline, Duration work) {
-        Integer where = host;
+        NodeId where = host;
         if (term == 0 || where == null) {
             close(); // it has only read
             return TransactionReply.of(Status.COMMITTED, "");
@@ -155,7 +156,7 @@ public final class ClientTransaction {
 
     /** Sends the request to the transaction's node. Returns UNKNOWN if there is no answer. */
     private TransactionReply ask(
-            int where,
+            NodeId where,
             TransactionRequest request,
             Deadline end,
             Deadline workEnd,
@@ -206,7 +207,7 @@ public final class ClientTransaction {
 
     /** Rolls the transaction back at once, unless it is over, and stops its statement. May be called by any thread. */
     public void close() {
-        Integer where = host;
+        NodeId where = host;
         if (where != null) {
             environment.send(
                     where,
@@ -217,7 +218,7 @@ public final class ClientTransaction {
     /** Sends statements to the leader. Before the first answer any leader will do, afterwards only the same one. */
     private TransactionReply run(Command.Write command, Deadline end, Duration work) {
         while (true) {
-            Integer leader = sequence == 0 ? environment.leader() : host;
+            NodeId leader = sequence == 0 ? environment.leader() : host;
             if (leader != null) {
                 host = leader;
                 try {

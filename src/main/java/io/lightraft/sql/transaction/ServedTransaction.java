@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
@@ -38,7 +39,7 @@ final class ServedTransaction {
     static final String AT_WORK = "it is still being committed";
 
     /** The id of the session's node. */
-    final int origin;
+    final NodeId origin;
 
     final LiveTransaction live;
     private final Replicator<List<StatementResult>> replicator;
@@ -66,7 +67,7 @@ final class ServedTransaction {
      * @param threads append long transactions, which may take longer than the session waits for an answer
      */
     ServedTransaction(
-            int origin,
+            NodeId origin,
             Replicator<List<StatementResult>> replicator,
             LiveTransaction live,
             TransactionTime time,

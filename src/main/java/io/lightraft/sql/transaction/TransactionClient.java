@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaException;
@@ -41,7 +42,7 @@ public final class TransactionClient implements TransactionEnvironment {
     private static final int SETTLED_MINUTES = 8;
 
     private final TransactionFates fates;
-    private final int nodeId;
+    private final NodeId nodeId;
     private final Replicator<List<StatementResult>> replicator;
     private final TransactionServer here;
     private final PeerCalls peers;
@@ -56,7 +57,7 @@ public final class TransactionClient implements TransactionEnvironment {
      * @param threads one is busy until the other node answers, even if nobody is waiting any more
      */
     public TransactionClient(
-            int nodeId,
+            NodeId nodeId,
             Replicator<List<StatementResult>> replicator,
             TransactionServer here,
             PeerCalls peers,
@@ -86,14 +87,14 @@ public final class TransactionClient implements TransactionEnvironment {
     }
 
     @Override
-    public @Nullable Integer leader() {
+    public @Nullable NodeId leader() {
         return replicator.status().leaderId();
     }
 
     @Override
-    public boolean leadsStill(int host, long term) {
+    public boolean leadsStill(NodeId host, long term) {
         ReplicaStatus status = replicator.status();
-        return status.term() == term && Objects.equals(status.leaderId(), host);
+        return status.term() == term && host.equals(status.leaderId());
     }
 
     /**
@@ -103,9 +104,9 @@ public final class TransactionClient implements TransactionEnvironment {
      */
     @Override
     public TransactionReply ask(
-            int host, TransactionRequest request, Duration timeout, Supplier<@Nullable TransactionReply> otherwise)
+            NodeId host, TransactionRequest request, Duration timeout, Supplier<@Nullable TransactionReply> otherwise)
             throws IOException {
-        if (host == nodeId) {
+        if (host.equals(nodeId)) {
             return here.handle(nodeId, request);
         }
         Deadline deadline = Deadline.in(timeout);
@@ -119,8 +120,8 @@ public final class TransactionClient implements TransactionEnvironment {
                 if (other != null) {
                     return other;
                 }
-                Integer leader = leader();
-                boolean gone = leader == null ? withoutLeader.hasPassed() : leader != host;
+                NodeId leader = leader();
+                boolean gone = leader == null ? withoutLeader.hasPassed() : !leader.equals(host);
                 if (gone || deadline.hasPassed()) {
                     throw new IOException("node " + host + " did not answer", e);
                 }
@@ -134,9 +135,9 @@ public final class TransactionClient implements TransactionEnvironment {
     }
 
     @Override
-    public void send(int host, TransactionRequest request) {
+    public void send(NodeId host, TransactionRequest request) {
         try {
-            if (host == nodeId) {
+            if (host.equals(nodeId)) {
                 here.handle(nodeId, request);
             } else {
                 send(host, request, request.timeout());
@@ -195,7 +196,7 @@ public final class TransactionClient implements TransactionEnvironment {
         }
     }
 
-    private FutureTask<TransactionReply> send(int host, TransactionRequest request, Duration longest) {
+    private FutureTask<TransactionReply> send(NodeId host, TransactionRequest request, Duration longest) {
         byte[] question = codec.encode(request); // an encoding error is the caller's fault, not the host's
         FutureTask<TransactionReply> answer = new FutureTask<>(() -> codec.reply(peers.call(host, question, longest)));
         try {

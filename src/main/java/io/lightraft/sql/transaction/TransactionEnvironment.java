@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.id.NodeId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -14,10 +15,10 @@ interface TransactionEnvironment {
 
     /** Returns the id of the leader, or null if this node knows of none. */
     @Nullable
-    Integer leader();
+    NodeId leader();
 
     /** Whether that node is still the leader in that term, as far as this node knows. */
-    boolean leadsStill(int host, long term);
+    boolean leadsStill(NodeId host, long term);
 
     /**
      * Sends a request to a node and waits for the reply.
@@ -27,11 +28,11 @@ interface TransactionEnvironment {
      * @throws IOException if no reply came in time, or another node now leads; the request may have been run
      */
     TransactionReply ask(
-            int host, TransactionRequest request, Duration timeout, Supplier<@Nullable TransactionReply> otherwise)
+            NodeId host, TransactionRequest request, Duration timeout, Supplier<@Nullable TransactionReply> otherwise)
             throws IOException;
 
     /** Sends a request without waiting for a reply. If it is lost, the host will notice the session's silence. */
-    void send(int host, TransactionRequest request);
+    void send(NodeId host, TransactionRequest request);
 
     /** Waits until this node has applied everything now in the leader's log. Returns false on a timeout. */
     boolean catchUp(Duration timeout);

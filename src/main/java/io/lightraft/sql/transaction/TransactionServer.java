@@ -1,11 +1,11 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.RepeatedTask;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
@@ -111,14 +111,14 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      * @param from the sender's Raft id
      * @throws IOException if the bytes are not a request
      */
-    public byte[] handle(long from, byte[] request) throws IOException {
-        return codec.encode(handle(RaftIds.node(from), codec.request(request)));
+    public byte[] handle(NodeId from, byte[] request) throws IOException {
+        return codec.encode(handle(from, codec.request(request)));
     }
 
     /**
      * @param origin the id of the session's node
      */
-    TransactionReply handle(int origin, TransactionRequest request) {
+    TransactionReply handle(NodeId origin, TransactionRequest request) {
         if (request.kind() == TransactionRequest.Kind.CLOSE) {
             ServedTransaction ended = open.get(request.transaction());
             if (ended != null) {
@@ -150,7 +150,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         return open.values().stream().filter(served -> !served.isOver()).count();
     }
 
-    private synchronized ServedTransaction open(int origin, TransactionRequest request) throws SQLException {
+    private synchronized ServedTransaction open(NodeId origin, TransactionRequest request) throws SQLException {
         ServedTransaction known = open.get(request.transaction());
         if (known != null) {
             return known;
@@ -198,7 +198,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     void endOverdue() {
         long now = time.nanoTime();
         boolean fillsDisk = isDiskShort();
-        Set<Integer> gone =
+        Set<NodeId> gone =
                 open.values().stream().anyMatch(ServedTransaction::holdsOthersUp) ? unreachable() : Set.of();
         open.forEach((name, served) -> {
             try {
@@ -220,7 +220,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         });
     }
 
-    private Set<Integer> unreachable() {
+    private Set<NodeId> unreachable() {
         return replicator.status().members().stream()
                 .filter(member -> Boolean.FALSE.equals(member.reachable()))
                 .map(member -> member.member().nodeId())

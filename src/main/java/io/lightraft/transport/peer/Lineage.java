@@ -1,6 +1,6 @@
 package io.lightraft.transport.peer;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +75,7 @@ public final class Lineage {
         if (!fits(theirs)) {
             throw new PeerRefusedException(
                     409,
-                    "this node and node " + RaftIds.node(from) + " have data of different clusters (lineages "
+                    "this node and node " + NodeId.ofRaftId(from) + " have data of different clusters (lineages "
                             + own.get()
                             + " and "
                             + theirs + "): one began without the other, or was recovered from the data of one node."

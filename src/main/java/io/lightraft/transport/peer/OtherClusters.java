@@ -1,6 +1,6 @@
 package io.lightraft.transport.peer;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +40,7 @@ public final class OtherClusters {
         lastCalls.values().removeIf(last -> now - last > CALL_LIFETIME_NANOS);
         return lastCalls.isEmpty()
                 ? null
-                : RaftIds.names(lastCalls.keySet())
+                : NodeId.namesOfRaftIds(lastCalls.keySet())
                         + ": data of another cluster than this node's. What was written there is not here. Look at the rows of"
                         + " both before you empty either (docs/members.md)";
     }

@@ -1,6 +1,6 @@
 package io.lightraft.transport.peer;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import okhttp3.HttpUrl;
 
 /**
@@ -32,7 +32,7 @@ public record Peer(long id, String host, int port) {
     }
 
     /** The node's number in the configuration, by which people know it. */
-    public long index() {
-        return RaftIds.node(id);
+    public NodeId nodeId() {
+        return NodeId.ofRaftId(id);
     }
 }

@@ -1,7 +1,7 @@
 package io.lightraft.transport.peer;
 
 import io.lightraft.advice.HowTo;
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 
 /** This node refuses a request from another node, with an HTTP status and a reason. */
 public final class PeerRefusedException extends Exception {
@@ -41,7 +41,7 @@ public final class PeerRefusedException extends Exception {
     public static PeerRefusedException notAMember(long id, long appliedIndex) {
         return new PeerRefusedException(
                 NOT_A_MEMBER,
-                "node " + RaftIds.node(id)
+                "node " + NodeId.ofRaftId(id)
                         + " is no member of the cluster, and not in " + HowTo.NAME_NODES + " here. Add it with "
                         + HowTo.ADD_MEMBER + HowTo.UNLESS_COUNTED,
                 false,

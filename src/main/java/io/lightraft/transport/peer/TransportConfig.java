@@ -1,6 +1,6 @@
 package io.lightraft.transport.peer;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import java.util.UUID;
 
 /**
@@ -38,8 +38,8 @@ public record TransportConfig(
         }
     }
 
-    public long selfIndex() {
-        return RaftIds.node(selfId);
+    public NodeId nodeId() {
+        return NodeId.ofRaftId(selfId);
     }
 
     /** Returns the default limits, with a keep-alive every third of the election timeout, or every 500 ms if sooner. */

@@ -1,7 +1,7 @@
 package io.lightraft.transport.snapshot;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.raft.api.Message;
-import io.lightraft.raft.api.RaftIds;
 import io.lightraft.transport.frame.FrameCodec;
 import io.lightraft.transport.peer.Lineage;
 import io.lightraft.transport.peer.Peer;
@@ -78,7 +78,7 @@ public final class HttpSnapshotSender implements SnapshotSender {
     public void send(long to, Message.InstallSnapshot message, Path file) throws IOException {
         Peer peer = peers.apply(to);
         if (peer == null) {
-            throw new IOException("node " + RaftIds.node(to) + " is not known");
+            throw new IOException("node " + NodeId.ofRaftId(to) + " is not known");
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             long bytes = channel.size();

@@ -1,6 +1,6 @@
 package io.lightraft.transport.stream;
 
-import io.lightraft.raft.api.RaftIds;
+import io.lightraft.id.NodeId;
 import io.lightraft.transport.peer.PeerRefusedException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -96,7 +96,7 @@ public final class InboundStreams {
             if (other.silentNanos() < timeoutNanos) {
                 throw new PeerRefusedException(
                         409,
-                        "another process runs as node " + RaftIds.node(head.from())
+                        "another process runs as node " + NodeId.ofRaftId(head.from())
                                 + ": give each process an index of its own, and stop a machine that was replaced");
             }
         }

@@ -180,7 +180,7 @@ public final class PeerLink {
         }
         log.info(
                 "Node {} is gone: its stream ended and {}:{} refuses connections",
-                peer.index(),
+                peer.nodeId(),
                 peer.host(),
                 peer.port());
         handler.presumedDead(peer.id());

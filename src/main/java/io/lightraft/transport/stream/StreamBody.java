@@ -117,7 +117,7 @@ final class StreamBody extends RequestBody {
         } catch (RuntimeException e) {
             log.error(
                     "Dropping a frame to node {} that can't be encoded",
-                    link.peer().index(),
+                    link.peer().nodeId(),
                     e);
             return;
         }
@@ -125,7 +125,7 @@ final class StreamBody extends RequestBody {
             log.error(
                     "Dropping a frame of {} bytes to node {}: a line may have {}",
                     line.size(),
-                    link.peer().index(),
+                    link.peer().nodeId(),
                     config.maxLineBytes());
             handler.unreachable(link.peer().id());
             return;

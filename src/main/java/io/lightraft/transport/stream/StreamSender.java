@@ -77,7 +77,7 @@ final class StreamSender {
         this.queue = new FrameQueue(config.maxQueuedFrames(), config.maxQueuedBytes());
         this.body = new StreamBody(config, codec, handler, queue, link, lane, this::accepted);
         this.thread = new Thread(
-                this::run, "n" + config.selfIndex() + "-send-" + link.peer().index() + "-" + lane.label());
+                this::run, "n" + config.nodeId() + "-send-" + link.peer().nodeId() + "-" + lane.label());
         this.thread.setDaemon(true);
     }
 
@@ -91,7 +91,7 @@ final class StreamSender {
     void send(Frame frame, boolean canWait) {
         // Without a stream the loss is reported before the first line of the next one.
         if (!queue.offer(frame, canWait) && up) {
-            log.warn("The queue to node {} ({}) is full; dropping", link.peer().index(), lane.label());
+            log.warn("The queue to node {} ({}) is full; dropping", link.peer().nodeId(), lane.label());
             handler.unreachable(link.peer().id());
         }
     }
@@ -138,7 +138,7 @@ final class StreamSender {
     }
 
     private void run() {
-        MDC.put("node", Long.toString(config.selfIndex()));
+        MDC.put("node", config.nodeId().toString());
         try {
             while (!closed) {
                 StreamFailure failure = FAILED;
@@ -214,7 +214,7 @@ final class StreamSender {
         } catch (RuntimeException | OutOfMemoryError e) {
             // Usually caused by a few huge entries at once; the memory is soon free again.
             if (isNew(e.toString())) {
-                log.error("Sending to node {} ({}) failed", peer.index(), lane.label(), e);
+                log.error("Sending to node {} ({}) failed", peer.nodeId(), lane.label(), e);
             }
             return StreamFailure.of(e.toString());
         }
@@ -243,7 +243,7 @@ final class StreamSender {
     /** Logs an event, at INFO only for the control lane: the lanes go up and down together, so one line is enough. */
     private void logEvent(String event) {
         log.atLevel(lane == Lane.CONTROL ? Level.INFO : Level.DEBUG)
-                .log("stream to node {} ({}) {}", link.peer().index(), lane.label(), event);
+                .log("stream to node {} ({}) {}", link.peer().nodeId(), lane.label(), event);
     }
 
     private void failed(StreamFailure failure) {
@@ -253,7 +253,7 @@ final class StreamSender {
         failures++;
         if (isNew(failure.reason())) {
             if (failure.refused() && (lane == Lane.CONTROL || failure.status() != PeerRefusedException.NOT_A_MEMBER)) {
-                log.warn("Node {} refuses our stream ({}): {}", link.peer().index(), lane.label(), failure.reason());
+                log.warn("Node {} refuses our stream ({}): {}", link.peer().nodeId(), lane.label(), failure.reason());
             } else {
                 logEvent((wasUp ? "is lost: " : "can't be opened yet: ") + failure.reason());
             }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.Branch;
 import io.lightraft.backup.place.api.PlaceSettings;
+import io.lightraft.id.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ class CopyMakerTests {
         String folder = cluster.save().folder().toString();
         cluster.write("INSERT INTO t VALUES(1)");
         cluster.saveLog();
-        try (CopyMaker maker = new CopyMaker(cluster.source(), cluster.place, settings, scratch, 0)) {
+        try (CopyMaker maker = new CopyMaker(cluster.source(), cluster.place, settings, scratch, NodeId.of(0))) {
             CopyReport report = make(maker, new CopyOrder(1, folder, 0, 0));
 
             assertThat(report.failure()).isNull();
@@ -76,7 +77,7 @@ class CopyMakerTests {
         cluster.write("INSERT INTO t VALUES(1)");
         cluster.saveLog();
         long copy = cluster.copy(branch).index();
-        try (CopyMaker maker = new CopyMaker(cluster.source(), cluster.place, settings, scratch, 0)) {
+        try (CopyMaker maker = new CopyMaker(cluster.source(), cluster.place, settings, scratch, NodeId.of(0))) {
             CopyReport report = make(maker, new CopyOrder(1, branch.folder().toString(), 0, copy));
 
             assertThat(report.doubt()).isNull();

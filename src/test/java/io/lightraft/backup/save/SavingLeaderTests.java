@@ -13,6 +13,7 @@ import io.lightraft.backup.place.api.PlaceSettings;
 import io.lightraft.backup.restore.Restore;
 import io.lightraft.backup.restore.RestoreProgress;
 import io.lightraft.backup.restore.Target;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
@@ -41,7 +42,7 @@ class SavingLeaderTests {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final ReplicaStatus ALONE = new ReplicaStatus(
-            0, NodeRole.LEADER, 1, 0, 1, 1, 1, 1, 1, true, null, null, null, ReplicaStatus.Counts.NONE, List.of());
+            NodeId.of(0), NodeRole.LEADER, 1, NodeId.of(0), 1, 1, 1, 1, 1, true, null, null, null, ReplicaStatus.Counts.NONE, List.of());
 
     @TempDir
     Path directory;
@@ -64,7 +65,7 @@ class SavingLeaderTests {
     }
 
     private SavingLeader leader(SavedCluster of, Duration kept) {
-        copies = new CopyDispatcher(0);
+        copies = new CopyDispatcher(NodeId.of(0));
         SavingLeader.Work work = new SavingLeader.Work() {
             @Override
             public long appliedBytes() {
@@ -85,7 +86,7 @@ class SavingLeaderTests {
     private void pass(Duration time) throws IOException {
         cluster.now = cluster.now.plus(time);
         leader.saveAndCopy(cluster.now, cluster.appliedIndex(), ALONE, report);
-        CopyOrder order = copies.orderFor(0);
+        CopyOrder order = copies.orderFor(NodeId.of(0));
         if (order != null && (report == null || report.order() != order.number())) {
             CopyName copy = cluster.copy(order.folder());
             Proof proof = new Proof(copy.folder(), copy.index(), cluster.now.toEpochMilli());
@@ -350,7 +351,7 @@ class SavingLeaderTests {
     @Test
     void aProofThatFailedIsTriedAgainAndItIsSaidWhen() throws IOException {
         leader.saveAndCopy(cluster.now, cluster.appliedIndex(), ALONE, null);
-        CopyOrder order = copies.orderFor(0);
+        CopyOrder order = copies.orderFor(NodeId.of(0));
         CopyName copy = cluster.copy(order.folder());
         CopyReport stored = CopyReport.begun(order).stored(copy.index(), copy.clockMillis());
         report = stored.failed("no memory is left").ended();
@@ -360,7 +361,7 @@ class SavingLeaderTests {
         assertThat(leader.state().doubt()).isEqualTo("no memory is left; the next try is at " + again);
 
         leader.saveAndCopy(cluster.now.plus(Duration.ofMinutes(10)), cluster.appliedIndex(), ALONE, report);
-        CopyOrder next = copies.orderFor(0);
+        CopyOrder next = copies.orderFor(NodeId.of(0));
         assertThat(next.provenIndex()).isEqualTo(copy.index());
         report = CopyReport.begun(next).proven(cluster.now.toEpochMilli()).ended();
         leader.saveAndCopy(cluster.now, cluster.appliedIndex(), ALONE, report);
@@ -373,20 +374,20 @@ class SavingLeaderTests {
     @Test
     void aFollowerThatFallsSilentDuringACopyIsGivenUpAndAnotherNodeIsAsked() {
         List<MemberStatus> follower =
-                List.of(new MemberStatus(new Member(1, "a:1", "a:2", "a:3"), true, false, 1L, 0L, true));
+                List.of(new MemberStatus(new Member(NodeId.of(1), "a:1", "a:2", "a:3"), true, false, 1L, 0L, true));
         ReplicaStatus two = new ReplicaStatus(
-                0, NodeRole.LEADER, 1, 0, 1, 1, 1, 1, 1, true, null, null, null, ReplicaStatus.Counts.NONE, follower);
+                NodeId.of(0), NodeRole.LEADER, 1, NodeId.of(0), 1, 1, 1, 1, 1, true, null, null, null, ReplicaStatus.Counts.NONE, follower);
         Runnable tenSeconds = () -> {
             cluster.now = cluster.now.plusSeconds(10);
             leader.saveAndCopy(cluster.now, cluster.appliedIndex(), two, copies.takeReport());
         };
         tenSeconds.run();
-        CopyOrder order = copies.orderFor(1);
+        CopyOrder order = copies.orderFor(NodeId.of(1));
         for (int i = 0; i < 10; i++) {
-            copies.receive(1, CopyReport.begun(order));
+            copies.receive(NodeId.of(1), CopyReport.begun(order));
             tenSeconds.run();
         }
-        assertThat(copies.orderFor(1)).isEqualTo(order);
+        assertThat(copies.orderFor(NodeId.of(1))).isEqualTo(order);
 
         for (int i = 0; i < 3; i++) {
             tenSeconds.run();
@@ -395,6 +396,6 @@ class SavingLeaderTests {
 
         cluster.now = cluster.now.plus(Duration.ofHours(1));
         tenSeconds.run();
-        assertThat(copies.orderFor(0)).isNotNull();
+        assertThat(copies.orderFor(NodeId.of(0))).isNotNull();
     }
 }

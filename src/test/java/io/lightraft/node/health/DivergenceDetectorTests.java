@@ -2,6 +2,7 @@ package io.lightraft.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.state.StateHashes;
@@ -164,9 +165,9 @@ class DivergenceDetectorTests {
                         5,
                         false,
                         List.of(
-                                new ContentHashes.OfNode(0, "a", true),
-                                new ContentHashes.OfNode(1, "a", true),
-                                new ContentHashes.OfNode(2, "b", false))));
+                                new ContentHashes.OfNode(NodeId.of(0), "a", true),
+                                new ContentHashes.OfNode(NodeId.of(1), "a", true),
+                                new ContentHashes.OfNode(NodeId.of(2), "b", false))));
 
         CompletableFuture<ContentHashes> some = new CompletableFuture<>();
         detector.awaitContent(6, some, new LoopDeadline(1000));

@@ -2,6 +2,7 @@ package io.lightraft.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.SimulatedLog;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.raft.Raft;
@@ -22,7 +23,7 @@ class NodeHealthTests {
 
     private final NodeHealth health = new NodeHealth(
             new Raft(RaftConfig.production(1, 10, 1, 0, ConfState.EMPTY, 1), new SimulatedLog(), RaftListener.NONE),
-            new ReplicaConfig(0, List.of(), DAY_MILLIS, 1, 10, 1000),
+            new ReplicaConfig(NodeId.of(0), List.of(), DAY_MILLIS, 1, 10, 1000),
             () -> null);
 
     @Test

@@ -2,6 +2,7 @@ package io.lightraft.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class FileComparisonTests {
     private final FileComparison comparison = new FileComparison(members, 1, TIMEOUT_TICKS);
 
     private static Member at(int node) {
-        return new Member(node, "host:1" + node, "host:2" + node, "host:3" + node);
+        return new Member(NodeId.of(node), "host:1" + node, "host:2" + node, "host:3" + node);
     }
 
     private void ticks(int count) {

@@ -3,6 +3,7 @@ package io.lightraft.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.SimulatedCluster;
 import io.lightraft.node.SimulatedCluster.Node;
 import io.lightraft.node.api.MemberRequest;
@@ -43,12 +44,12 @@ class KeptMajorityTests {
         assertThat(ask(
                         cluster,
                         only,
-                        MemberRequest.add(new NodeAddresses(1, "mistyped:1", "mistyped:2", "mistyped:3"))))
+                        MemberRequest.add(new NodeAddresses(NodeId.of(1), "mistyped:1", "mistyped:2", "mistyped:3"))))
                 .isCompleted();
 
-        assertRefused(ask(cluster, only, MemberRequest.promote(1)), 1);
+        assertRefused(ask(cluster, only, MemberRequest.promote(NodeId.of(1))), 1);
         assertWrites(cluster, only);
-        assertThat(ask(cluster, only, MemberRequest.remove(1))).isCompleted();
+        assertThat(ask(cluster, only, MemberRequest.remove(NodeId.of(1)))).isCompleted();
     }
 
     @Test
@@ -65,7 +66,7 @@ class KeptMajorityTests {
         for (MemberRequest mistaken : List.of(
                 MemberRequest.remove(healthy.member.nodeId()),
                 new MemberRequest(List.of(), List.of(), List.of(healthy.member.nodeId()), List.of()))) {
-            assertRefused(ask(cluster, leader, mistaken), dead.member.nodeId());
+            assertRefused(ask(cluster, leader, mistaken), dead.member.nodeId().index());
         }
         assertWrites(cluster, leader);
         assertThat(ask(cluster, leader, MemberRequest.remove(dead.member.nodeId())))

@@ -3,6 +3,7 @@ package io.lightraft.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import java.util.Arrays;
 import java.util.List;
@@ -11,9 +12,9 @@ import org.junit.jupiter.api.Test;
 class MemberCodecTests {
 
     private static final List<Member> MEMBERS = List.of(
-            new Member(0, "127.0.0.1:6453", "[::1]:56453", "[fe80::1%eth0]:4001"),
-            new Member(3, "a".repeat(253) + ":1", "häuschen:2", "nul\0inside:3"),
-            new Member(70_000, "", "", "", true));
+            new Member(NodeId.of(0), "127.0.0.1:6453", "[::1]:56453", "[fe80::1%eth0]:4001"),
+            new Member(NodeId.of(3), "a".repeat(253) + ":1", "häuschen:2", "nul\0inside:3"),
+            new Member(NodeId.of(70_000), "", "", "", true));
 
     @Test
     void whatWasWrittenIsReadAgain() {

@@ -3,6 +3,7 @@ package io.lightraft.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.SimulatedCluster;
 import io.lightraft.node.SimulatedCluster.Node;
 import io.lightraft.node.api.MemberRequest;
@@ -36,7 +37,7 @@ class MemberReplacementTests {
         assertThat(ask(leader, MemberRequest.remove(id(spare)))).succeedsWithin(Duration.ZERO);
     }
 
-    private static int id(Node node) {
+    private static NodeId id(Node node) {
         return node.member.nodeId();
     }
 
@@ -48,7 +49,7 @@ class MemberReplacementTests {
         return answer;
     }
 
-    private MemberRequest spareFor(List<Integer> demoted, List<Integer> removed) {
+    private MemberRequest spareFor(List<NodeId> demoted, List<NodeId> removed) {
         return new MemberRequest(List.of(NodeAddresses.unsaid(id(spare))), List.of(), demoted, removed);
     }
 
@@ -113,10 +114,10 @@ class MemberReplacementTests {
 
     @Test
     void aSenselessRequestIsRefusedBeforeAnyNodeIsAdded() {
-        assertThatThrownBy(ask(leader, spareFor(List.of(), List.of(77)))::join)
+        assertThatThrownBy(ask(leader, spareFor(List.of(), List.of(NodeId.of(77))))::join)
                 .hasCauseInstanceOf(ReplicaException.Rejected.class)
                 .hasMessageContaining("node 77 is no member");
-        assertThatThrownBy(ask(leader, spareFor(List.of(77), List.of()))::join)
+        assertThatThrownBy(ask(leader, spareFor(List.of(NodeId.of(77)), List.of()))::join)
                 .hasCauseInstanceOf(ReplicaException.Rejected.class)
                 .hasMessageContaining("node 77 is no member");
         assertThat(members().learners()).isEmpty();

@@ -2,6 +2,7 @@ package io.lightraft.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.confchange.ConfChange;
@@ -18,7 +19,7 @@ class MembersTests {
             new Members(List.of(at(0, "toml"), at(1, "toml"), at(5, "toml")), List.of(at(0, "state"), at(1, "state")));
 
     private static Member at(int node, String host) {
-        return new Member(node, host + ":1" + node, host + ":2" + node, host + ":3" + node);
+        return new Member(NodeId.of(node), host + ":1" + node, host + ":2" + node, host + ":3" + node);
     }
 
     private static ConfChange change(Kind kind, Member member) {
@@ -148,7 +149,7 @@ class MembersTests {
 
     @Test
     void aMembersAddressIsNotUsedForAnotherNode() {
-        Member taken = new Member(7, "x:1", at(5, "toml").rpcAddress(), "x:2");
+        Member taken = new Member(NodeId.of(7), "x:1", at(5, "toml").rpcAddress(), "x:2");
         members.changed(
                 change(Kind.ADD_LEARNER, taken),
                 new ConfState(List.of(1L, 2L), List.of(8L), List.of(), List.of(), false));

@@ -1,5 +1,6 @@
 package io.lightraft.node.snapshot;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.storage.DurableLog;
@@ -17,7 +18,7 @@ public final class NoSnapshots implements StateFile {
         try {
             Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target", "snapshots")), "none");
             return new Snapshots(
-                    SnapshotFiles.open(directory), new NoSnapshots(), log, (to, message, file) -> {}, nodeId);
+                    SnapshotFiles.open(directory), new NoSnapshots(), log, (to, message, file) -> {}, NodeId.of(nodeId));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateMachine;
@@ -112,7 +113,7 @@ class SnapshotsTests {
                 DurableLogOptions.DEFAULTS.withSegmentBytes(1 << 16));
         log.installSnapshot(new SnapshotMetadata(MEMBERS, 1, 1));
         files = SnapshotFiles.open(directory.resolve("snapshots"));
-        snapshots = new Snapshots(files, new SlowState(), log, sender, 0);
+        snapshots = new Snapshots(files, new SlowState(), log, sender, NodeId.of(0));
         compaction = new LogCompaction(LogRetention.ofEntries(5), state, 1, snapshots::oldestInUse, log::compactTo);
     }
 

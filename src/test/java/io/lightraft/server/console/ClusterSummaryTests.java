@@ -6,6 +6,7 @@ import static io.lightraft.node.api.NodeRole.FOLLOWER;
 import static io.lightraft.node.api.NodeRole.LEADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
@@ -20,7 +21,7 @@ class ClusterSummaryTests {
 
     private static NodeReport report(int id, NodeRole role, @Nullable Integer leader, String health, String... problems) {
         return new NodeReport(
-                id, null, role, 7, leader, 10, 10, 10, health, List.of(problems), null, null, 0, 0, 0, 0, null, null);
+                NodeId.of(id), null, role, 7, leader == null ? null : NodeId.of(leader), 10, 10, 10, health, List.of(problems), null, null, 0, 0, 0, 0, null, null);
     }
 
     private static Node node(int id, long behind, @Nullable NodeReport report) {
@@ -28,7 +29,7 @@ class ClusterSummaryTests {
     }
 
     private static Node node(int id, long behind, @Nullable NodeReport report, boolean connected) {
-        Member member = new Member(id, "a:1", "a:2", "a:3");
+        Member member = new Member(NodeId.of(id), "a:1", "a:2", "a:3");
         return Node.of(new MemberStatus(member, true, false, null, null, connected), behind, report);
     }
 
@@ -87,7 +88,7 @@ class ClusterSummaryTests {
     @Test
     void theLeaderIsTheOneThatTheNewestTermHas() {
         NodeReport deposed = new NodeReport(
-                0, null, LEADER, 6, 0, 10, 10, 10, "UP", List.of(), null, null, 0, 0, 0, 0, null, null);
+                NodeId.of(0), null, LEADER, 6, NodeId.of(0), 10, 10, 10, "UP", List.of(), null, null, 0, 0, 0, 0, null, null);
         Node two = node(2, 0, report(2, FOLLOWER, 1, "UP"));
         assertSummary(
                 State.IMPAIRED,

@@ -3,6 +3,7 @@ package io.lightraft.server.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.sql.latency.Latencies;
@@ -18,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 class NodeReporterTests {
 
     private static final ReplicaStatus STATUS = new ReplicaStatus(
-            0, NodeRole.LEADER, 7, 0, 40, 39, 42, 10, 9, true, null, null, null, ReplicaStatus.Counts.NONE, List.of());
+            NodeId.of(0), NodeRole.LEADER, 7, NodeId.of(0), 40, 39, 42, 10, 9, true, null, null, null, ReplicaStatus.Counts.NONE, List.of());
 
     /** As one on the network does. Consoles ask each second, and every node. */
     @Test

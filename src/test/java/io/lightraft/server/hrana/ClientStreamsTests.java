@@ -3,6 +3,7 @@ package io.lightraft.server.hrana;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.sql.SingleNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ class ClientStreamsTests {
     @Test
     void aStreamThatStoresTooMuchEndsNoOthers(@TempDir Path directory) {
         try (SingleNode node = new SingleNode(directory, 1);
-                ClientStreams streams = new ClientStreams(node.database, 0)) {
+                ClientStreams streams = new ClientStreams(node.database, NodeId.of(0))) {
             ClientStream modest = streams.take(null);
             streams.keep("modest", modest);
             ClientStream greedy = streams.take(null);

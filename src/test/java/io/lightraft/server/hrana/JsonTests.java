@@ -3,6 +3,7 @@ package io.lightraft.server.hrana;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.server.hrana.request.HranaRequestBody;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ class JsonTests {
                 + "}]}}";
         AtomicReference<Throwable> refusal = new AtomicReference<>();
         // As those that take requests.
-        Thread thread = new DaemonThreads(0, "http")
+        Thread thread = new DaemonThreads(NodeId.of(0), "http")
                 .newThread(() -> refusal.set(catchThrowable(
                         () -> Json.read(body.getBytes(StandardCharsets.UTF_8), HranaRequestBody.class))));
         thread.start();

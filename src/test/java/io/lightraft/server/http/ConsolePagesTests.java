@@ -2,6 +2,7 @@ package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
@@ -33,7 +34,7 @@ class ConsolePagesTests {
         TestStatus status = new TestStatus();
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), status);
         Login login = new Login(TestUsers.of("first password"));
-        listener = new HttpListener("127.0.0.1", 0, 0, guard, login, clients, routes, null);
+        listener = new HttpListener("127.0.0.1", 0, NodeId.of(0), guard, login, clients, routes, null);
         listener.start();
     }
 

@@ -3,6 +3,7 @@ package io.lightraft.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.NodeClient;
@@ -42,7 +43,7 @@ class CrowdedNodeTests {
         CompletableFuture<?> others = new CompletableFuture<>();
         try (SingleNode node = new SingleNode(directory, 4);
                 ClientWatch clients = new ClientWatch(WAITING);
-                HranaApi hrana = new HranaApi(0, node.database, status, bodies, clients, new NodeClient(null))) {
+                HranaApi hrana = new HranaApi(NodeId.of(0), node.database, status, bodies, clients, new NodeClient(null))) {
             List<Route> routes = new ArrayList<>(hrana.routes());
             routes.addAll(HttpApi.routes(
                     node.database,
@@ -54,7 +55,7 @@ class CrowdedNodeTests {
             HttpListener listener = new HttpListener(
                     "127.0.0.1",
                     0,
-                    0,
+                    NodeId.of(0),
                     new BrowserGuard(List.of(), List.of("n"), status),
                     new Login(TestUsers.of(null)),
                     clients,

@@ -1,5 +1,6 @@
 package io.lightraft.server.http;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.RequestMemory;
@@ -72,7 +73,7 @@ abstract class HttpApiTestBase {
         HttpListener listener = new HttpListener(
                 "127.0.0.1",
                 0,
-                0,
+                NodeId.of(0),
                 new BrowserGuard(List.of("https://app.example"), List.of("n"), status),
                 new Login(TestUsers.of(null)),
                 clients,

@@ -2,6 +2,7 @@ package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
@@ -30,7 +31,7 @@ class HttpListenerTests {
         List<Route> sql = List.of(new Route("/db/query*", UserRole.READ, NO_CONTENT));
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), new TestStatus());
         try (ClientWatch clients = new ClientWatch();
-                HttpListener listener = new HttpListener("127.0.0.1", 0, 0, guard, NOBODY, clients, sql, null)) {
+                HttpListener listener = new HttpListener("127.0.0.1", 0, NodeId.of(0), guard, NOBODY, clients, sql, null)) {
             listener.start();
             RawHttp http = new RawHttp(listener.port());
             assertThat(http.get("/db/query?q=SELECT%201").status()).isEqualTo(204);
@@ -71,7 +72,7 @@ class HttpListenerTests {
             try (HttpListener listener = new HttpListener(
                     "127.0.0.1",
                     0,
-                    0,
+                    NodeId.of(0),
                     guard,
                     NOBODY,
                     clients,

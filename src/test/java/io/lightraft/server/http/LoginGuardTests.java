@@ -2,6 +2,7 @@ package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.NodeClient;
@@ -51,7 +52,7 @@ class LoginGuardTests extends HttpApiTestBase {
         }
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), status);
         hrana = new HranaApi(
-                0,
+                NodeId.of(0),
                 node.database,
                 status,
                 new BodyReader(100_000, new RequestMemory(150_000)),
@@ -59,7 +60,7 @@ class LoginGuardTests extends HttpApiTestBase {
                 new NodeClient(null));
         List<Route> all = new ArrayList<>(routes);
         all.addAll(hrana.routes());
-        listener = new HttpListener("127.0.0.1", 0, 0, guard, new Login(users), clients, all, null);
+        listener = new HttpListener("127.0.0.1", 0, NodeId.of(0), guard, new Login(users), clients, all, null);
         guarded.addAll(listener.routes());
         listener.start();
         GenericApplicationContext node = new GenericApplicationContext();

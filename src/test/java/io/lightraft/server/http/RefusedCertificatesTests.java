@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.TestUsers;
@@ -88,7 +89,7 @@ class RefusedCertificatesTests {
     private static HttpListener listener(TlsFiles files, ClientWatch clients) throws Exception {
         BrowserGuard guard = new BrowserGuard(List.of(), List.of(), new TestStatus());
         return new HttpListener(
-                "127.0.0.1", 0, 0, guard, new Login(TestUsers.of(null)), clients, List.of(), Tls.of(files));
+                "127.0.0.1", 0, NodeId.of(0), guard, new Login(TestUsers.of(null)), clients, List.of(), Tls.of(files));
     }
 
     private static void refuseFiveTimes(TlsFiles node, SSLContext client, CapturedOutput log, int lines)

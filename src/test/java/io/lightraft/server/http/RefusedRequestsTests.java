@@ -2,6 +2,7 @@ package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
@@ -146,7 +147,7 @@ class RefusedRequestsTests {
         Login login = new Login(TestUsers.of("secret-of-admin"));
         ApiHandler write = new ApiHandler(Set.of("POST"), (request, query, response) -> {});
         HttpListener listener = new HttpListener(
-                "127.0.0.1", 0, 0, guard, login, clients, List.of(new Route("/write", UserRole.WRITE, write)), tls);
+                "127.0.0.1", 0, NodeId.of(0), guard, login, clients, List.of(new Route("/write", UserRole.WRITE, write)), tls);
         listener.start();
         return listener;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.app.remote.BackupCommand;
 import io.lightraft.app.remote.LoadCommand;
+import io.lightraft.id.NodeId;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.TestUsers;
@@ -98,7 +99,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
                 HttpListener encrypted = new HttpListener(
                         "127.0.0.1",
                         0,
-                        0,
+                        NodeId.of(0),
                         new BrowserGuard(List.of(), List.of(), status),
                         new Login(TestUsers.of("first password")),
                         clients,
@@ -158,7 +159,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
                 HttpListener encrypted = new HttpListener(
                         "127.0.0.1",
                         0,
-                        0,
+                        NodeId.of(0),
                         new BrowserGuard(List.of(), List.of(), status),
                         new Login(TestUsers.of(null)),
                         clients,

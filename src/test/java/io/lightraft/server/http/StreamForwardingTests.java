@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
@@ -46,7 +47,7 @@ class StreamForwardingTests {
         hungUp = CompletableFuture.runAsync(this::answerHalf);
         reachable(true);
         HranaApi hrana = new HranaApi(
-                0,
+                NodeId.of(0),
                 new SqliteEngine(),
                 status,
                 new BodyReader(100_000, new RequestMemory(150_000)),
@@ -55,7 +56,7 @@ class StreamForwardingTests {
         listener = new HttpListener(
                 "127.0.0.1",
                 0,
-                0,
+                NodeId.of(0),
                 new BrowserGuard(List.of(), List.of(), status),
                 new Login(TestUsers.of(null)),
                 clients,
@@ -90,13 +91,13 @@ class StreamForwardingTests {
     }
 
     private void reachable(boolean reachable) {
-        Member here = new Member(0, "a:1", "a:2", "a:3");
-        Member there = new Member(1, "b:1", "b:2", "127.0.0.1:" + other.getLocalPort());
+        Member here = new Member(NodeId.of(0), "a:1", "a:2", "a:3");
+        Member there = new Member(NodeId.of(1), "b:1", "b:2", "127.0.0.1:" + other.getLocalPort());
         status.set(new ReplicaStatus(
-                0,
+                NodeId.of(0),
                 NodeRole.LEADER,
                 7,
-                0,
+                NodeId.of(0),
                 40,
                 39,
                 42,

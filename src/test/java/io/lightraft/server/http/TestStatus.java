@@ -1,5 +1,6 @@
 package io.lightraft.server.http;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
@@ -30,16 +31,16 @@ final class TestStatus implements Supplier<ReplicaStatus> {
 
     /** @param httpAddress of this node */
     static ReplicaStatus reachedAt(String httpAddress) {
-        Member member = new Member(0, "127.0.0.1:6453", "127.0.0.1:56453", httpAddress);
+        Member member = new Member(NodeId.of(0), "127.0.0.1:6453", "127.0.0.1:56453", httpAddress);
         return leading(new ReplicaStatus.MemberStatus(member, true, true, 42L, 0L, true));
     }
 
     private static ReplicaStatus leading(ReplicaStatus.MemberStatus... members) {
         return new ReplicaStatus(
-                0,
+                NodeId.of(0),
                 NodeRole.LEADER,
                 7,
-                0,
+                NodeId.of(0),
                 40,
                 39,
                 42,
@@ -56,10 +57,10 @@ final class TestStatus implements Supplier<ReplicaStatus> {
     static ReplicaStatus following(@Nullable Integer leaderId, boolean ready, @Nullable String failure) {
         boolean led = leaderId != null;
         return new ReplicaStatus(
-                0,
+                NodeId.of(0),
                 led ? NodeRole.FOLLOWER : NodeRole.PRE_CANDIDATE,
                 7,
-                leaderId,
+                led ? NodeId.of(leaderId) : null,
                 40,
                 39,
                 42,
@@ -76,6 +77,6 @@ final class TestStatus implements Supplier<ReplicaStatus> {
     }
 
     private static Member member(int id) {
-        return new Member(id, "127.0.0.1:" + (6453 + id), "127.0.0.1:" + (56453 + id), "127.0.0.1:" + (4001 + id));
+        return new Member(NodeId.of(id), "127.0.0.1:" + (6453 + id), "127.0.0.1:" + (56453 + id), "127.0.0.1:" + (4001 + id));
     }
 }

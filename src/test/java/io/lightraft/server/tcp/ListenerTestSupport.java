@@ -1,5 +1,6 @@
 package io.lightraft.server.tcp;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
@@ -30,10 +31,10 @@ public abstract class ListenerTestSupport {
     static final QueryListenerOptions OPTIONS = new QueryListenerOptions(10_000, 600, 500, 10_000, 5_000);
 
     static final ReplicaStatus STATUS = new ReplicaStatus(
-            1,
+            NodeId.of(1),
             NodeRole.LEADER,
             7,
-            1,
+            NodeId.of(1),
             42,
             41,
             43,
@@ -52,7 +53,7 @@ public abstract class ListenerTestSupport {
     private final List<QueryListener> listeners = new ArrayList<>();
 
     private static MemberStatus member(int id, @Nullable Long matchIndex, @Nullable Long lag) {
-        Member member = new Member(id, "127.0.0.1:" + (6453 + id), "127.0.0.1:" + (56453 + id), "127.0.0.1:400" + id);
+        Member member = new Member(NodeId.of(id), "127.0.0.1:" + (6453 + id), "127.0.0.1:" + (56453 + id), "127.0.0.1:400" + id);
         return new MemberStatus(member, true, id == 1, matchIndex, lag, id == 1 ? null : Boolean.TRUE);
     }
 

@@ -3,6 +3,7 @@ package io.lightraft.sql.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.sql.backup.DiskSpaceOnNodes.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskSpaceOnNodesTests {
 
     private static final long MIB = 1 << 20;
-    private static final Disk SELF = new Disk(0, true, null);
-    private static final Disk LARGE = new Disk(1, true, 1000 * MIB);
-    private static final Disk SMALL = new Disk(2, true, 20 * MIB);
+    private static final Disk SELF = new Disk(NodeId.of(0), true, null);
+    private static final Disk LARGE = new Disk(NodeId.of(1), true, 1000 * MIB);
+    private static final Disk SMALL = new Disk(NodeId.of(2), true, 20 * MIB);
 
     @TempDir
     Path directory;
@@ -43,12 +44,12 @@ class DiskSpaceOnNodesTests {
                 .containsExactly(
                         "on its way to the nodes it takes 9 MiB for a while, and the disk of node 2 has no room"
                                 + " for that. Make room there: until then it takes no reads and writes");
-        assertThat(check(SELF, LARGE, new Disk(2, true, 30 * MIB))).isEmpty();
+        assertThat(check(SELF, LARGE, new Disk(NodeId.of(2), true, 30 * MIB))).isEmpty();
     }
 
     @Test
     void aLoadThatWouldEndAllWritesIsRefused() {
-        assertThatThrownBy(() -> check(SELF, new Disk(1, true, 0L), SMALL))
+        assertThatThrownBy(() -> check(SELF, new Disk(NodeId.of(1), true, 0L), SMALL))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("the disk of node 1, node 2 has no room for that. Nothing was changed");
         assertThatThrownBy(() -> check(SELF, SMALL)).isInstanceOf(IOException.class);
@@ -56,8 +57,8 @@ class DiskSpaceOnNodesTests {
 
     @Test
     void learnersAndSilentMembersKeepNobodyFromLoading() throws Exception {
-        assertThat(check(SELF, new Disk(1, false, 0L), new Disk(2, false, 0L))).hasSize(1);
-        assertThat(check(SELF, new Disk(1, true, null), new Disk(2, true, null)))
+        assertThat(check(SELF, new Disk(NodeId.of(1), false, 0L), new Disk(NodeId.of(2), false, 0L))).hasSize(1);
+        assertThat(check(SELF, new Disk(NodeId.of(1), true, null), new Disk(NodeId.of(2), true, null)))
                 .isEmpty();
     }
 

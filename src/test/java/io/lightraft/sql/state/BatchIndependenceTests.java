@@ -3,6 +3,7 @@ package io.lightraft.sql.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.raft.api.ConfState;
@@ -188,7 +189,7 @@ class BatchIndependenceTests {
     private static CommittedEntry memberChange(Log log, int id) {
         ConfState conf = ConfState.ofVoters(List.of((long) id));
         CommittedEntry place = log.empty(conf);
-        List<Member> members = List.of(new Member(id, "a:" + id, "b:" + id, "c:" + id));
+        List<Member> members = List.of(new Member(NodeId.of(id), "a:" + id, "b:" + id, "c:" + id));
         return new CommittedEntry(place.index(), place.term(), null, place.command(), conf, members);
     }
 

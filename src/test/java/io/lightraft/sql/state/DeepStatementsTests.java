@@ -2,6 +2,7 @@ package io.lightraft.sql.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.ClusterLimits;
@@ -106,7 +107,7 @@ class DeepStatementsTests {
                 return results;
             }
         });
-        new DaemonThreads(0, "apply").newThread(work).start();
+        new DaemonThreads(NodeId.of(0), "apply").newThread(work).start();
 
         // A long pattern makes a write one for a transaction: LongTextStatementsTests.
         assertThat(work.get())

@@ -2,6 +2,7 @@ package io.lightraft.sql.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.StateMachine;
@@ -20,10 +21,10 @@ class MemberTableTests {
 
     private static final ConfState TWO = ConfState.ofVoters(List.of(1L, 2L));
     private static final List<Member> FIRST =
-            List.of(new Member(0, "a:1", "a:2", "a:3"), new Member(1, "b:1", "b:2", "b:3"));
+            List.of(new Member(NodeId.of(0), "a:1", "a:2", "a:3"), new Member(NodeId.of(1), "b:1", "b:2", "b:3"));
     private static final List<Member> LATER = List.of(
-            new Member(0, "[::1]:6453", "[::1]:56453", "[::1]:4001"),
-            new Member(4711, "x".repeat(20_000) + ":1", "nul\0inside:2", "häuschen:3", true));
+            new Member(NodeId.of(0), "[::1]:6453", "[::1]:56453", "[::1]:4001"),
+            new Member(NodeId.of(4711), "x".repeat(20_000) + ":1", "nul\0inside:2", "häuschen:3", true));
 
     @TempDir
     Path directory;

@@ -2,6 +2,7 @@ package io.lightraft.sql.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.command.Command;
@@ -29,7 +30,7 @@ final class TwinNodes implements AutoCloseable {
     private SqliteStateMachine steady;
     private SqliteStateMachine restarted;
     private final Log log;
-    private final ExecutorService apply = Executors.newSingleThreadExecutor(new DaemonThreads(0, "apply"));
+    private final ExecutorService apply = Executors.newSingleThreadExecutor(new DaemonThreads(NodeId.of(0), "apply"));
 
     TwinNodes(Path directory) {
         this.directory = directory;

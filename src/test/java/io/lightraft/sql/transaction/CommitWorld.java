@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaException;
@@ -41,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 final class CommitWorld
         implements TransactionEnvironment, TransactionTime, Replicator<List<StatementResult>>, AutoCloseable {
 
-    private static final int HOST = 0;
-    private static final int OTHER = 2;
+    private static final NodeId HOST = NodeId.of(0);
+    private static final NodeId OTHER = NodeId.of(2);
     /** Pauses take so much longer, as each means a look at the database. */
     private static final int HURRY = 50;
 
@@ -63,7 +64,7 @@ final class CommitWorld
     private Deadline deadline = new Deadline(0);
     private boolean forks;
     private boolean cutOff;
-    private int leader = HOST;
+    private NodeId leader = HOST;
     private long term = 1;
     private long nanos;
     private long majorityFromNanos = Long.MAX_VALUE;
@@ -96,7 +97,7 @@ final class CommitWorld
     /** What is under way comes to its end, and nothing goes wrong any more. */
     void settleAll() {
         forks = false;
-        late.forEach(request -> server.handle(1, request));
+        late.forEach(request -> server.handle(NodeId.of(1), request));
         late.clear();
         commitPending();
         nanos += LEADER_FORGETS_NANOS; // and with it what nobody has ended
@@ -208,18 +209,18 @@ final class CommitWorld
     }
 
     @Override
-    public @Nullable Integer leader() {
+    public @Nullable NodeId leader() {
         return cutOff ? null : leader;
     }
 
     @Override
-    public boolean leadsStill(int host, long ofTerm) {
-        return !cutOff && leader == host && term == ofTerm;
+    public boolean leadsStill(NodeId host, long ofTerm) {
+        return !cutOff && leader.equals(host) && term == ofTerm;
     }
 
     @Override
     public TransactionReply ask(
-            int host, TransactionRequest request, Duration patience, Supplier<@Nullable TransactionReply> otherwise)
+            NodeId host, TransactionRequest request, Duration patience, Supplier<@Nullable TransactionReply> otherwise)
             throws IOException {
         forks = request.kind() == Kind.COMMIT;
         long end = nanos + patience.toNanos();
@@ -235,7 +236,7 @@ final class CommitWorld
             throw new IOException("late");
         }
         long left = Math.min(request.timeout().toNanos(), Math.max(0, end - nanos));
-        TransactionReply reply = server.handle(1, request.within(Duration.ofNanos(left)));
+        TransactionReply reply = server.handle(NodeId.of(1), request.within(Duration.ofNanos(left)));
         if (fate == 2) { // done, and nobody heard of it
             somethingHappens();
             TransactionReply other = otherwise.get();
@@ -249,8 +250,8 @@ final class CommitWorld
     }
 
     @Override
-    public void send(int host, TransactionRequest request) {
-        server.handle(1, request);
+    public void send(NodeId host, TransactionRequest request) {
+        server.handle(NodeId.of(1), request);
     }
 
     @Override
@@ -311,7 +312,7 @@ final class CommitWorld
 
     @Override
     public ReplicaStatus status() {
-        NodeRole role = leader == HOST ? NodeRole.LEADER : NodeRole.FOLLOWER;
+        NodeRole role = leader.equals(HOST) ? NodeRole.LEADER : NodeRole.FOLLOWER;
         return new ReplicaStatus(
                 HOST, role, term, leader, 0, 0, 0, 0, 0, true, null, null, null, ReplicaStatus.Counts.NONE, List.of());
     }

@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.SingleNode;
 import io.lightraft.sql.command.Command;
@@ -68,7 +69,7 @@ class TransactionServerTests {
                 new SessionValues(0L, 0, null),
                 IdempotencyKey.ofTransaction(transaction));
         Duration soon = Duration.ofSeconds(10);
-        return server.handle(0, new TransactionRequest(transaction, sequence, kind, command, soon, soon));
+        return server.handle(NodeId.of(0), new TransactionRequest(transaction, sequence, kind, command, soon, soon));
     }
 
     private static StatementResult only(TransactionReply reply) {
@@ -140,11 +141,11 @@ class TransactionServerTests {
         TransactionRequest request =
                 new TransactionRequest(name, 2, Kind.RUN, new Command.Write(statements, Mode.EACH), soon, soon);
 
-        TransactionReply reply = server.handle(0, request);
+        TransactionReply reply = server.handle(NodeId.of(0), request);
 
         assertThat(reply.status()).isEqualTo(Status.GONE);
         assertThat(reply.message()).contains("Java heap space");
-        assertThat(server.handle(0, request)).isSameAs(reply);
+        assertThat(server.handle(NodeId.of(0), request)).isSameAs(reply);
         assertThat(server.openTransactions()).isZero();
     }
 

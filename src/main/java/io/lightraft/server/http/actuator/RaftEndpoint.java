@@ -1,6 +1,7 @@
 package io.lightraft.server.http.actuator;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRole;
 import io.lightraft.node.api.NodeRole;
@@ -34,7 +35,8 @@ public final class RaftEndpoint {
     }
 
     /**
-     * The reply of {@code /actuator/raft}. The indexes are log indexes.
+     * The reply of {@code /actuator/raft}. The indexes are log indexes. Node ids are plain numbers, because an
+     * application's JSON mapper may write this, and ignore the annotations of {@link NodeId}.
      *
      * @param nodeId this node's index in {@code lightraft.toml}
      * @param impediment what keeps this node from doing all of its work; left out when nothing does
@@ -60,11 +62,12 @@ public final class RaftEndpoint {
             List<MemberDescriptor> members) {
 
         static Descriptor of(ReplicaStatus status) {
+            NodeId leader = status.leaderId();
             return new Descriptor(
-                    status.nodeId(),
+                    status.nodeId().index(),
                     status.role(),
                     status.term(),
-                    status.leaderId(),
+                    leader == null ? null : leader.index(),
                     status.commitIndex(),
                     status.lastApplied(),
                     status.lastLogIndex(),
@@ -96,7 +99,7 @@ public final class RaftEndpoint {
         static MemberDescriptor of(ReplicaStatus.MemberStatus status) {
             Member member = status.member();
             return new MemberDescriptor(
-                    member.nodeId(),
+                    member.nodeId().index(),
                     status.role(),
                     status.leader(),
                     member.clientAddress(),

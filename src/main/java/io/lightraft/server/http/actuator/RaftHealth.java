@@ -1,5 +1,6 @@
 package io.lightraft.server.http.actuator;
 
+import io.lightraft.id.NodeId;
 import io.lightraft.node.api.NodeHealth;
 import io.lightraft.node.api.ReplicaStatus;
 import org.springframework.boot.health.contributor.Health;
@@ -28,9 +29,9 @@ final class RaftHealth {
     /** Up when the node knows a leader and has caught up. Out of service means that waiting is enough. */
     static Health readiness(ReplicaStatus status) {
         Health.Builder health = builder(NodeHealth.of(status));
-        Integer leaderId = status.leaderId();
+        NodeId leaderId = status.leaderId();
         if (leaderId != null) {
-            health.withDetail("leaderId", leaderId);
+            health.withDetail("leaderId", leaderId.index());
         }
         return health.withDetail("role", status.role().name())
                 .withDetail("term", status.term())
