@@ -334,14 +334,15 @@
           </dependency>
         </dependencies>
         <executions>
-          <!-- Error Prone finds mistakes that compile, and NullAway what @NullMarked packages promise and don't keep. Behind
-               the tests, as it takes some seconds. By itself, and without the tests: mvnw compile antrun:run@lint. -->
+          <!-- Error Prone finds mistakes that compile, and NullAway what @NullMarked packages promise and don't keep. After
+               the tests, as it takes half a minute. By itself: mvnw compile antrun:run@lint. The profile "thorough" lints the
+               tests too, without NullAway: a null there fails its test. -->
           <execution>
             <id>lint</id>
             <phase>verify</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <target xmlns:unless="ant:unless">
+              <target xmlns:if="ant:if" xmlns:unless="ant:unless">
                 <uptodate property="linted" targetfile="${project.build.directory}/lint/passed">
                   <srcfiles dir="src/main/java"/>
                   <srcfiles dir="." includes="pom.xml"/>
@@ -351,7 +352,7 @@
                   <string value="-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR
                       -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:ByteBufferBackingArray:OFF
                       -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF
-                      -Xep:JavaLangClash:OFF -Xep:JavaUtilDate:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF
+                      -Xep:JavaLangClash:OFF -Xep:JavaUtilDate:OFF -Xep:OperatorPrecedence:OFF
                       -Xep:ReferenceEquality:OFF -Xep:SameNameButDifferent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF
                       -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF
                       -Xep:UnnecessaryLambda:OFF"/>
@@ -360,12 +361,15 @@
                 <!-- Two halves of the source at once, each against the classes of the build. -->
                 <property name="half" value="io/lightraft/backup/ io/lightraft/raft/ io/lightraft/sql/ io/lightraft/storage/ io/lightraft/transport/"/>
                 <macrodef name="lint">
+                  <attribute name="source" default="main"/>
+                  <attribute name="classpath" default="maven.compile.classpath"/>
+                  <attribute name="options" default=""/>
                   <attribute name="includes" default="**"/>
                   <attribute name="excludes" default=""/>
                   <sequential>
-                    <javac fork="true" srcdir="src/main/java" sourcepath="" includes="@{includes}" excludes="@{excludes}"
+                    <javac fork="true" srcdir="src/@{source}/java" sourcepath="" includes="@{includes}" excludes="@{excludes}"
                            destdir="${project.build.directory}/lint"
-                           release="${java.version}" classpathref="maven.compile.classpath" includeantruntime="false"
+                           release="${java.version}" classpathref="@{classpath}" includeantruntime="false"
                            createMissingPackageInfoClass="false" encoding="UTF-8">
                       <compilerarg line="-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
                                          -J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
@@ -385,7 +389,7 @@
                       <compilerarg value="-Werror"/>
                       <compilerarg value="-processorpath"/>
                       <compilerarg pathref="maven.plugin.classpath"/>
-                      <compilerarg value="${error-prone}"/>
+                      <compilerarg value="${error-prone}@{options}"/>
                     </javac>
                   </sequential>
                 </macrodef>
@@ -394,6 +398,12 @@
                   <lint excludes="${half}"/>
                 </parallel>
                 <touch file="${project.build.directory}/lint/passed"/>
+                <property name="for-tests" value=" -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF
+                    -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:StringConcatToTextBlock:OFF"/>
+                <parallel if:true="${thorough}" failonany="true">
+                  <lint source="test" classpath="maven.test.classpath" options="${for-tests}" includes="${half}"/>
+                  <lint source="test" classpath="maven.test.classpath" options="${for-tests}" excludes="${half}"/>
+                </parallel>
               </target>
             </configuration>
           </execution>

@@ -1,5 +1,6 @@
 package io.lightraft;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -80,7 +81,7 @@ public final class OtherProject {
                 .directory(folder.toFile())
                 .redirectError(errors)
                 .start();
-        String output = new String(process.getInputStream().readAllBytes());
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor())
                 .as("%s: %s%s", List.of(command), output, Files.readString(errors.toPath()))
                 .isZero();

@@ -36,7 +36,7 @@ public final class Samples {
         }
         return switch (kind.getSimpleName()) {
             case "long", "Long" -> Long.valueOf(2);
-            case "boolean" -> Boolean.FALSE;
+            case "boolean" -> false;
             case "byte[]" -> new byte[DATA_BYTES];
             case "String" -> "";
             case "UUID" -> new UUID(0, 2);
@@ -47,8 +47,11 @@ public final class Samples {
     private static Object ofRecord(Class<?> kind) {
         List<RecordComponent> components = List.of(kind.getRecordComponents());
         try {
-            return kind.getConstructor(components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new))
-                    .newInstance(components.stream().map(part -> of(part.getGenericType())).toArray());
+            return kind.getConstructor(
+                            components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new))
+                    .newInstance(components.stream()
+                            .map(part -> of(part.getGenericType()))
+                            .toArray());
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("there is no sample of " + kind, e);
         }

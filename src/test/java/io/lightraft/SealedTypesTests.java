@@ -127,7 +127,7 @@ class SealedTypesTests {
                 if (tree != null && wanted.isInstance(tree)) {
                     found.add(wanted.cast(tree));
                 }
-                return super.scan(tree, none);
+                return super.scan(tree, null);
             }
         }.scan(root, null);
         return found;
@@ -149,7 +149,7 @@ class SealedTypesTests {
             if (statements.size() > 1 && endsInThrow(block)) {
                 beforeAThrow.add(statements.get(statements.size() - 2));
             }
-            return super.visitBlock(block, none);
+            return super.visitBlock(block, null);
         }
 
         @Override
@@ -170,12 +170,13 @@ class SealedTypesTests {
                             .anyMatch(kinds -> kinds.containsAll(named) && named.size() * 2 > kinds.size())) {
                 openChains.add(Path.of(source.getSourceFile().getName()).getFileName() + ": " + named);
             }
-            return super.visitIf(first, none);
+            return super.visitIf(first, null);
         }
 
         private static boolean endsInThrow(StatementTree statement) {
             if (statement instanceof BlockTree block && !block.getStatements().isEmpty()) {
-                return endsInThrow(block.getStatements().get(block.getStatements().size() - 1));
+                return endsInThrow(
+                        block.getStatements().get(block.getStatements().size() - 1));
             }
             return statement instanceof ThrowTree;
         }

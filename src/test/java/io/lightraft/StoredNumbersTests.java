@@ -29,7 +29,8 @@ class StoredNumbersTests {
         assertThat(encoded(Transition.AUTO, Kind.ADD_LEARNER)).containsExactly(0, 3);
         assertThat(Setting.values())
                 .as("a new setting needs the steps in docs/formats.md, \"A new setting of sessions\"")
-                .extracting(setting -> setting.pragma() + " " + Settings.NONE.with(setting, true).bits())
+                .extracting(setting -> setting.pragma() + " "
+                        + Settings.NONE.with(setting, true).bits())
                 .containsExactlyInAnyOrder(
                         "foreign_keys 1",
                         "recursive_triggers 2",

@@ -40,7 +40,7 @@ class UsageTests {
         try {
             return String.valueOf(type.reflect().getField("NAME").get(null));
         } catch (ReflectiveOperationException e) {
-            throw new AssertionError(e);
+            throw new LinkageError(e.getMessage(), e);
         }
     }
 }

@@ -116,7 +116,8 @@ class CertificateWatchTests {
 
     @Test
     void aSharedSecretNeverRunsOut() throws Exception {
-        try (CertificateWatch watch = new CertificateWatch(NodeId.of(0), null, Tls.of("0123456789abcdef0123456789abcdef"))) {
+        try (CertificateWatch watch =
+                new CertificateWatch(NodeId.of(0), null, Tls.of("0123456789abcdef0123456789abcdef"))) {
             assertThat(watch.validities()).isEmpty();
         }
     }

@@ -1,5 +1,6 @@
 package io.lightraft.app;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -16,10 +17,10 @@ class TrainingRunTests {
     void secondsThatAreNotANumberAreRefusedInOneLine(String seconds) throws IOException {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
-        assertThat(new TrainingRun(new PrintStream(errors), List.of(seconds)).run())
+        assertThat(new TrainingRun(new PrintStream(errors, true, UTF_8), List.of(seconds)).run())
                 .isEqualTo(1);
 
-        assertThat(errors.toString().lines())
+        assertThat(errors.toString(UTF_8).lines())
                 .containsExactly("train takes a number of seconds, but got \"" + seconds + "\"");
     }
 }

@@ -19,7 +19,7 @@ final class Failover {
             TimeUnit.SECONDS.sleep(2);
             int leader = cluster.awaitLeader();
             figures.record(cluster, "ms from a killed leader to the next write", untilWritten(cluster, leader));
-            figures.record(cluster, "ms from a restart to ready", cluster.restart(leader));
+            figures.record(cluster, "ms from a restart to ready", (double) cluster.restart(leader));
         }
     }
 

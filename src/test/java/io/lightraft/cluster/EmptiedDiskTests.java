@@ -1,5 +1,6 @@
 package io.lightraft.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -125,13 +126,13 @@ class EmptiedDiskTests {
 
     private static String refusal(LocalCluster cluster, int node) {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        Launcher launcher = new Launcher(new PrintStream(errors));
+        Launcher launcher = new Launcher(new PrintStream(errors, true, UTF_8));
         boolean started = launcher.start(
                 new String[] {"--node.index=" + node, "--lightraft.config=" + cluster.files.toml()}, name -> null);
         launcher.stop();
         assertThat(started).isFalse();
-        assertThat(errors.toString().lines()).hasSize(1);
-        return errors.toString();
+        assertThat(errors.toString(UTF_8).lines()).hasSize(1);
+        return errors.toString(UTF_8);
     }
 
     @Test

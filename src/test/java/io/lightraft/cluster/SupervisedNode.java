@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A node whose process is started again two seconds after it has ended by itself, as {@code lightraft@.service} has it. */
 final class SupervisedNode {
@@ -21,7 +22,7 @@ final class SupervisedNode {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread supervisor;
     private volatile Process process;
-    private volatile int starts;
+    private final AtomicInteger starts = new AtomicInteger();
 
     /** @param classes come before the project's own on the class path */
     SupervisedNode(ClusterFiles files, int node, Path classes, String... options) {
@@ -54,7 +55,7 @@ final class SupervisedNode {
 
     private void start() {
         try {
-            starts++;
+            starts.incrementAndGet();
             process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(Redirect.appendTo(output))
@@ -80,7 +81,7 @@ final class SupervisedNode {
     }
 
     int starts() {
-        return starts;
+        return starts.get();
     }
 
     String said() {

@@ -1,5 +1,6 @@
 package io.lightraft.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -192,10 +193,10 @@ class RecoverCrashTests {
 
     private String told() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes);
+        PrintStream out = new PrintStream(bytes, true, UTF_8);
         String[] arguments = {"recover", "--node.index=1", "--lightraft.config=" + directory.resolve("lightraft.toml")};
         new RecoverCommand(out, out).run(arguments, name -> null);
-        return bytes.toString();
+        return bytes.toString(UTF_8);
     }
 
     private OfflineNode node() {

@@ -1,5 +1,6 @@
 package io.lightraft.embedded;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.embedded.actuator.LightraftActuatorAutoConfiguration;
@@ -42,7 +43,7 @@ class BackupEndpointTests {
                     HttpRequest.newBuilder(backup).header("Range", "bytes=100-").build();
             HttpResponse<byte[]> answer = HttpClient.newHttpClient().send(rest, BodyHandlers.ofByteArray());
             assertThat(answer.statusCode()).isEqualTo(200);
-            assertThat(new String(answer.body(), 0, 15)).isEqualTo("SQLite format 3");
+            assertThat(new String(answer.body(), 0, 15, UTF_8)).isEqualTo("SQLite format 3");
         }
     }
 }

@@ -100,7 +100,7 @@ class SeveralInstancesTests {
         for (int i = 0; i < 3; i++) {
             nodes.get(i).stop();
             EmbeddedNode other = nodes.get((i + 1) % 3);
-            long next = i + 2;
+            long next = i + 2L;
             await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> jdbc(other)

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,7 +33,7 @@ final class FakeNode implements AutoCloseable {
     final List<String> requests = new CopyOnWriteArrayList<>();
 
     /** How many of them to answer by half from now on. */
-    volatile int halfAnswers;
+    final AtomicInteger halfAnswers = new AtomicInteger();
 
     /** Where half an answer ends: behind the beginning of its second step. */
     volatile int half = ANSWER.length() / 2;
@@ -81,12 +82,12 @@ final class FakeNode implements AutoCloseable {
             return false;
         }
         String body = hasBody ? new String(in.readNBytes(Integer.parseInt(length.group(1))), ISO_8859_1) : "";
-        boolean cut = !body.isEmpty() && halfAnswers > 0;
+        boolean cut = !body.isEmpty() && halfAnswers.get() > 0;
         if (!body.isEmpty()) {
             requests.add(body);
         }
         if (cut) {
-            halfAnswers--;
+            halfAnswers.decrementAndGet();
         }
         String answer = body.isEmpty() ? "ok" : ANSWER;
         out.write(("HTTP/1.1 200\r\nContent-Length: " + answer.length() + "\r\n\r\n"

@@ -304,7 +304,8 @@ class JdbcTests {
                 connection.prepareStatement("INSERT INTO t(v) VALUES('a'), ('b'); -- two", new String[] {"ID", "v"})) {
             assertThat(insert.executeUpdate()).isEqualTo(2);
             ResultSet keys = insert.getGeneratedKeys();
-            assertThat(keys.next() && keys.next()).isTrue();
+            assertThat(keys.next()).isTrue();
+            assertThat(keys.next()).isTrue();
             assertThat(keys.getInt("id")).isEqualTo(2);
             assertThat(keys.getString(2)).isEqualTo("b");
         }

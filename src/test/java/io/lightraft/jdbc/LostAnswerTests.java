@@ -46,14 +46,14 @@ class LostAnswerTests {
     @Test
     void aReadIsSentAgainIfNothingOfItHasCome() throws Exception {
         node.half = 1;
-        node.halfAnswers = 1;
+        node.halfAnswers.set(1);
         statement.execute("SELECT 1");
         assertThat(node.requests).hasSize(2);
     }
 
     @Test
     void aReadWhoseRowsHaveBegunToComeIsNot() {
-        node.halfAnswers = 1;
+        node.halfAnswers.set(1);
         assertThatThrownBy(() -> statement.execute("SELECT 1"))
                 .satisfies(e -> hasState(e, "08001"))
                 .hasMessageContaining("Run the query again");
@@ -62,7 +62,7 @@ class LostAnswerTests {
 
     @Test
     void aWriteIsNotAndItsOutcomeIsUnknown() {
-        node.halfAnswers = 1;
+        node.halfAnswers.set(1);
         assertThatThrownBy(() -> statement.execute("INSERT INTO t VALUES(1)")).satisfies(e -> hasState(e, "08007"));
         assertThat(node.requests).hasSize(1);
     }
@@ -71,7 +71,7 @@ class LostAnswerTests {
     void aWriteWithAKeyIs() throws Exception {
         connection.close();
         connect("?once=true");
-        node.halfAnswers = 2;
+        node.halfAnswers.set(2);
         assertThat(statement.executeUpdate("INSERT INTO t VALUES(1)")).isOne();
         assertThat(node.requests).hasSize(3);
     }
@@ -80,7 +80,7 @@ class LostAnswerTests {
     void theBeginningOfATransactionIs() throws Exception {
         node.half = 1;
         connection.setAutoCommit(false);
-        node.halfAnswers = 1;
+        node.halfAnswers.set(1);
         statement.execute("INSERT INTO t VALUES(1)");
         assertThat(node.requests).hasSize(2).allMatch(request -> request.contains("BEGIN IMMEDIATE"));
     }
@@ -89,7 +89,7 @@ class LostAnswerTests {
     void aTransactionThatHasBegunIsLostAndRefusesAllElse() throws Exception {
         connection.setAutoCommit(false);
         statement.execute("INSERT INTO t VALUES(1)");
-        node.halfAnswers = 1;
+        node.halfAnswers.set(1);
         assertThatThrownBy(() -> statement.execute("INSERT INTO t VALUES(2)")).satisfies(e -> hasState(e, "40001"));
         assertThatThrownBy(() -> statement.execute("INSERT INTO t VALUES(3)")).satisfies(e -> hasState(e, "40001"));
         assertThatThrownBy(connection::commit).satisfies(e -> hasState(e, "40001"));
@@ -114,7 +114,7 @@ class LostAnswerTests {
     void aCommitIsAskedForAgainOnANewStream() throws Exception {
         connection.setAutoCommit(false);
         statement.execute("INSERT INTO t VALUES(1)");
-        node.halfAnswers = 1;
+        node.halfAnswers.set(1);
         connection.commit();
         assertThat(node.requests).hasSize(3);
         assertThat(node.requests.get(1)).contains("COMMIT", "\"baton\":\"0.x\"");

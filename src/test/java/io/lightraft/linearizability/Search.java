@@ -1,6 +1,5 @@
 package io.lightraft.linearizability;
 
-import io.lightraft.linearizability.Configuration.Key;
 import io.lightraft.linearizability.Result.Step;
 import io.lightraft.linearizability.Timeline.Helpers;
 import java.util.ArrayList;
@@ -45,7 +44,7 @@ final class Search<S, I, O> {
     private final Model<S, I, O> model;
     private final long maxConfigurations;
     private final Timeline<I, O> timeline;
-    private final Map<Key<S>, List<BitSet>> entered = new HashMap<>();
+    private final Map<Configuration.Key<S>, List<BitSet>> entered = new HashMap<>();
     private final PriorityQueue<Task<S, I, O>> tasks = new PriorityQueue<>(
             Comparator.comparingInt((Task<S, I, O> task) -> -task.from().next())
                     .thenComparingInt(Task::spent)

@@ -39,8 +39,6 @@ class NemesisIT {
     private static final int BALLAST_KB = 3_000;
     private static final List<Integer> LOG_ENTRIES = List.of(30, 100, 200);
     private static final Duration TIMEOUT = Duration.ofSeconds(300);
-    private static final String COMMAND = "./mvnw verify -Dit.test=NemesisIT -Dnemesis.minutes=%d -Dnemesis.nodes=%d"
-            + " -Dnemesis.seed=%d -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false";
 
     private final int minutes = Integer.getInteger("nemesis.minutes", 0);
     private final int nodes = Integer.getInteger("nemesis.nodes", minutes == 0 ? 3 : 5);
@@ -54,7 +52,8 @@ class NemesisIT {
 
     @Test
     void whatClientsSeeUnderFaultsIsLinearizableAndAllNodesEndEqual() throws Exception {
-        String command = String.format(COMMAND, minutes, nodes, seed);
+        String command = "./mvnw verify -Dit.test=NemesisIT -Dnemesis.minutes=" + minutes + " -Dnemesis.nodes=" + nodes
+                + " -Dnemesis.seed=" + seed + " -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Pthorough";
         System.out.println("nemesis: " + command);
         Path directory = emptyDirectory();
         Random random = new Random(seed);

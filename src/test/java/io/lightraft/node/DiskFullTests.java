@@ -208,7 +208,8 @@ class DiskFullTests {
         DurableLog log = DurableLog.open(files, new LogIdentity("full", "0"), options, Runnable::run);
         Begun.log(log);
         snapshots = NoSnapshots.with(log, 0);
-        ReplicaConfig config = ReplicaConfig.of(NodeId.of(0), List.of(new Member(NodeId.of(0), "", "", "")), 20, 100, 20_000);
+        ReplicaConfig config =
+                ReplicaConfig.of(NodeId.of(0), List.of(new Member(NodeId.of(0), "", "", "")), 20, 100, 20_000);
         Replica<Long> replica = new Replica<>(
                 config,
                 UUID.randomUUID(),

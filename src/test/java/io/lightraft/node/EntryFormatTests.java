@@ -11,6 +11,7 @@ import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.node.api.state.UnappliableEntryException;
 import io.lightraft.node.membership.MemberCodec;
 import io.lightraft.node.snapshot.SnapshotFiles;
+import io.lightraft.node.snapshot.SnapshotStore;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.EntryType;
@@ -68,7 +69,7 @@ class EntryFormatTests {
         assertThat(change.transition()).isEqualTo(CHANGE.transition());
         assertThat(MemberCodec.decode(change.context())).containsExactly(MEMBER);
         Files.writeString(directory.resolve("installing"), golden.text("installing-marker"));
-        assertThat(SnapshotFiles.open(directory).marker()).contains(new SnapshotFiles.Marker(20, 3));
+        assertThat(SnapshotFiles.open(directory).marker()).contains(new SnapshotStore.Marker(20, 3));
     }
 
     @Test
@@ -93,7 +94,8 @@ class EntryFormatTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "1", "1 20", "1 20 3 4", "1 20 x", "1 99999999999999999999 3", "x 20 3", "\0\0\0", "\u00ff"})
+    @ValueSource(
+            strings = {"", "1", "1 20", "1 20 3 4", "1 20 x", "1 99999999999999999999 3", "x 20 3", "\0\0\0", "\u00ff"})
     void aDamagedFileIsNotBlamedOnTheRelease(String content) throws Exception {
         Files.writeString(directory.resolve("installing"), content, StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> SnapshotFiles.open(directory))

@@ -26,7 +26,8 @@ class EventLoopTests {
 
     @BeforeEach
     void driveAnIdleCore() {
-        ReplicaConfig config = ReplicaConfig.of(NodeId.of(0), List.of(new Member(NodeId.of(0), "", "", "")), 100, 1000, 20_000);
+        ReplicaConfig config =
+                ReplicaConfig.of(NodeId.of(0), List.of(new Member(NodeId.of(0), "", "", "")), 100, 1000, 20_000);
         loop.drive(new ReplicaCore<>(
                 config,
                 new UUID(0, 1),

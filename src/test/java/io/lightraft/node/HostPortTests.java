@@ -78,7 +78,8 @@ class HostPortTests {
     void anAddressIsTheSameHoweverItIsWritten(String usual, String other) {
         assertThat(HostPort.canonical(other)).isEqualTo(HostPort.canonical(usual));
         assertThat(HostPort.parse(other).isSameAs(HostPort.parse(usual))).isTrue();
-        assertThat(HostPort.parse(other).isLoopback()).isEqualTo(HostPort.parse(usual).isLoopback());
+        assertThat(HostPort.parse(other).isLoopback())
+                .isEqualTo(HostPort.parse(usual).isLoopback());
         assertThat(HostPort.parse(other).isSameAs(HostPort.parse("[::2]:1"))).isFalse();
     }
 }

@@ -114,7 +114,8 @@ class ReplicaStopTests {
                 DurableLogOptions.DEFAULTS.withSegmentBytes(1 << 20),
                 Runnable::run);
         Begun.log(log);
-        ReplicaConfig config = ReplicaConfig.of(NodeId.of(0), List.of(new Member(NodeId.of(0), "", "", "")), 20, 100, 20_000);
+        ReplicaConfig config =
+                ReplicaConfig.of(NodeId.of(0), List.of(new Member(NodeId.of(0), "", "", "")), 20, 100, 20_000);
         Replica<Long> replica = new Replica<>(
                 config,
                 UUID.randomUUID(),

@@ -59,7 +59,6 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     private final SimulationPoison.Attempts attempts = new SimulationPoison.Attempts();
     private final Deque<Runnable> maintenance = new ArrayDeque<>();
     private @Nullable ReplicaCore<String> core;
-    private @Nullable DurableLog log;
     private @Nullable StorageWorker storage;
     private @Nullable ApplyWorker<String> apply;
     private @Nullable SimulationPromises promises;
@@ -106,7 +105,6 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
             Begun.log(opened).close();
             opened = open(options);
         }
-        log = opened;
         shelf.open();
         attempts.open(opened.lastIndex(), shelf.leastIndexToVote());
         snapshots = new SimulationSnapshots(this, world, opened);

@@ -1,6 +1,7 @@
 package io.lightraft.node;
 
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
@@ -37,7 +38,7 @@ public final class SimulationTally {
     public synchronized String toString() {
         StringJoiner text = new StringJoiner(", ");
         counts.forEach((kind, count) ->
-                text.add(count + " " + kind.name().toLowerCase().replace('_', ' ')));
+                text.add(count + " " + kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')));
         return text.toString();
     }
 }

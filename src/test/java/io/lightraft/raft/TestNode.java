@@ -81,7 +81,9 @@ public final class TestNode {
         List<Message> sent = new ArrayList<>();
         boolean busy = true;
         while (busy) {
-            busy = handleReady(sent) | store(sent) | apply(sent);
+            busy = handleReady(sent);
+            busy |= store(sent);
+            busy |= apply(sent);
         }
         return sent;
     }

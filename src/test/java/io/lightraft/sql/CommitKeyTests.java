@@ -43,7 +43,12 @@ class CommitKeyTests {
     void open() {
         node = new SingleNode(directory, 2);
         client = new TransactionClient(
-                NodeId.of(0), node, node.transactions, (peer, json, timeout) -> new byte[0], Runnable::run, node.readers);
+                NodeId.of(0),
+                node,
+                node.transactions,
+                (peer, json, timeout) -> new byte[0],
+                Runnable::run,
+                node.readers);
         node.commitElsewhere("CREATE TABLE t(a)");
         node.catchUp();
     }

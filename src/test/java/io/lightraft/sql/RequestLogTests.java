@@ -1,8 +1,8 @@
 package io.lightraft.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.RequestLog.Outcome;
 import io.lightraft.sql.RequestLog.Purpose;
 import io.lightraft.sql.api.ReadLevel;
@@ -53,7 +53,11 @@ class RequestLogTests {
     private List<String> counted(String sql, Duration timeout) {
         List<String> before = counts();
         ReadOptions options = new ReadOptions(ReadLevel.LINEARIZABLE, null, timeout);
-        catchThrowable(() -> node.database.run(session, Statement.of(sql), options, new RecordingSink()));
+        try {
+            node.database.run(session, Statement.of(sql), options, new RecordingSink());
+        } catch (ReplicaException | IOException e) {
+            // Only the count matters here.
+        }
         List<String> after = counts();
         before.forEach(after::remove);
         return after;

@@ -131,7 +131,21 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     @Override
     public ReplicaStatus status() {
         return new ReplicaStatus(
-                NodeId.of(0), role, 1, NodeId.of(0), 0, 0, 0, 0, 0, true, null, null, null, ReplicaStatus.Counts.NONE, List.of());
+                NodeId.of(0),
+                role,
+                1,
+                NodeId.of(0),
+                0,
+                0,
+                0,
+                0,
+                0,
+                true,
+                null,
+                null,
+                null,
+                ReplicaStatus.Counts.NONE,
+                List.of());
     }
 
     @Override

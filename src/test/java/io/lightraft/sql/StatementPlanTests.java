@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,7 +97,8 @@ class StatementPlanTests {
         while (at < plan.size()) {
             Step step = plan.next(at, session);
             String mode = step.mode() == Mode.EACH ? "" : step.mode() == Mode.ATOMIC ? "**" : "*";
-            steps.add(step.kind().name().toLowerCase() + " " + step.statements().size() + mode);
+            steps.add(step.kind().name().toLowerCase(Locale.ROOT) + " "
+                    + step.statements().size() + mode);
             session.follow(step);
             at += step.statements().size();
         }

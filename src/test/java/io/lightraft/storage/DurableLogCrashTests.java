@@ -138,7 +138,7 @@ class DurableLogCrashTests {
                 first -= Math.min(room, random.nextInt(6));
             }
             List<Entry> entries = new ArrayList<>();
-            long term = 1 + random.nextInt(9);
+            long term = 1L + random.nextInt(9);
             int maxBytes = random.nextInt(50) == 0 ? 20_000 : 300;
             for (int count = random.nextInt(6); count > 0; count--) {
                 byte[] data = new byte[random.nextInt(maxBytes)];

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +38,7 @@ class EncryptedTransportTests {
     @Test
     void takesNothingFromANodeWithAnotherSecretOrWithoutOne() throws Exception {
         try (TestNode one = TestNode.create(1, directory, Tls.of(SECRET));
-                TestNode stranger = TestNode.create(2, directory, Tls.of(SECRET.toUpperCase()));
+                TestNode stranger = TestNode.create(2, directory, Tls.of(SECRET.toUpperCase(Locale.ROOT)));
                 TestNode open = TestNode.create(2, directory)) {
             one.start(List.of(one.peer(), stranger.peer()));
             stranger.start(List.of(one.peer(), stranger.peer()));

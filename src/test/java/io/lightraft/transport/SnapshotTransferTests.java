@@ -100,7 +100,7 @@ class SnapshotTransferTests {
             assertThat(follower.snapshotFiles.get(0)).isEqualTo(content);
             // Two parts had arrived; the streams of the same peer go through here as well, with a little.
             assertThat(proxy.bytes())
-                    .isBetween((long) content.length - 2 * partBytes, content.length - 2L * partBytes + 100_000);
+                    .isBetween(content.length - 2L * partBytes, content.length - 2L * partBytes + 100_000);
             assertThat(proxy.connectionsWith(1 << 16)).isEqualTo(1);
         }
     }

@@ -1,5 +1,6 @@
 package io.lightraft.app.offline;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
 
@@ -193,14 +194,14 @@ class RecoverCommandTests {
 
     private int recover(String... arguments) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes);
+        PrintStream out = new PrintStream(bytes, true, UTF_8);
         List<String> line = new ArrayList<>(List.of("recover"));
         line.addAll(List.of(arguments));
         UnaryOperator<@Nullable String> properties = name -> name.equals("lightraft.config")
                 ? directory.resolve("lightraft.toml").toString()
                 : null;
         int code = new RecoverCommand(out, out).run(line.toArray(String[]::new), properties);
-        said = bytes.toString();
+        said = bytes.toString(UTF_8);
         return code;
     }
 

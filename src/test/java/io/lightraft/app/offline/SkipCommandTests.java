@@ -1,5 +1,6 @@
 package io.lightraft.app.offline;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -148,14 +149,14 @@ class SkipCommandTests {
 
     private String said(String... arguments) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes);
+        PrintStream out = new PrintStream(bytes, true, UTF_8);
         new SkipCommand(out, out)
                 .run(
                         arguments,
                         name -> name.equals("lightraft.config")
                                 ? directory.resolve("lightraft.toml").toString()
                                 : null);
-        return bytes.toString();
+        return bytes.toString(UTF_8);
     }
 
     private DurableLog log(int node) {

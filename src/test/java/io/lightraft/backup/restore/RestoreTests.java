@@ -308,7 +308,7 @@ class RestoreTests {
 
     @Test
     void aPieceThatIsMissingIsNamedAndNeverSkipped() throws IOException {
-        Branch branch = cluster.save();
+        cluster.save();
         for (int i = 0; i < 3; i++) {
             cluster.write("INSERT INTO t(b) VALUES(1)");
             cluster.save();

@@ -223,7 +223,7 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
 
     @Override
     public long appliedIndex() {
-        return FIRST - 1 + entries.size();
+        return FIRST - 1L + entries.size();
     }
 
     @Override

@@ -42,7 +42,21 @@ class SavingLeaderTests {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final ReplicaStatus ALONE = new ReplicaStatus(
-            NodeId.of(0), NodeRole.LEADER, 1, NodeId.of(0), 1, 1, 1, 1, 1, true, null, null, null, ReplicaStatus.Counts.NONE, List.of());
+            NodeId.of(0),
+            NodeRole.LEADER,
+            1,
+            NodeId.of(0),
+            1,
+            1,
+            1,
+            1,
+            1,
+            true,
+            null,
+            null,
+            null,
+            ReplicaStatus.Counts.NONE,
+            List.of());
 
     @TempDir
     Path directory;
@@ -376,7 +390,21 @@ class SavingLeaderTests {
         List<MemberStatus> follower =
                 List.of(new MemberStatus(new Member(NodeId.of(1), "a:1", "a:2", "a:3"), true, false, 1L, 0L, true));
         ReplicaStatus two = new ReplicaStatus(
-                NodeId.of(0), NodeRole.LEADER, 1, NodeId.of(0), 1, 1, 1, 1, 1, true, null, null, null, ReplicaStatus.Counts.NONE, follower);
+                NodeId.of(0),
+                NodeRole.LEADER,
+                1,
+                NodeId.of(0),
+                1,
+                1,
+                1,
+                1,
+                1,
+                true,
+                null,
+                null,
+                null,
+                ReplicaStatus.Counts.NONE,
+                follower);
         Runnable tenSeconds = () -> {
             cluster.now = cluster.now.plusSeconds(10);
             leader.saveAndCopy(cluster.now, cluster.appliedIndex(), two, copies.takeReport());

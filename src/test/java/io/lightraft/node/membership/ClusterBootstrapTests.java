@@ -355,7 +355,7 @@ class ClusterBootstrapTests {
             emptied.empty();
             for (int crash = 0; crash < 10; crash++) {
                 emptied.start();
-                cluster.run(1 + (int) (seed + 3 * crash) % 60);
+                cluster.run(1 + (int) (seed + 3L * crash) % 60);
                 emptied.crash();
                 if (crash % 4 == 3) {
                     emptied.empty();

@@ -18,7 +18,11 @@ public final class NoSnapshots implements StateFile {
         try {
             Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target", "snapshots")), "none");
             return new Snapshots(
-                    SnapshotFiles.open(directory), new NoSnapshots(), log, (to, message, file) -> {}, NodeId.of(nodeId));
+                    SnapshotFiles.open(directory),
+                    new NoSnapshots(),
+                    log,
+                    (to, message, file) -> {},
+                    NodeId.of(nodeId));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

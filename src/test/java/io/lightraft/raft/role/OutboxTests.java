@@ -40,6 +40,8 @@ class OutboxTests {
     }
 
     private static List<String> kinds(List<Message> messages) {
-        return messages.stream().map(message -> message.getClass().getSimpleName()).toList();
+        return messages.stream()
+                .map(message -> message.getClass().getSimpleName())
+                .toList();
     }
 }

@@ -19,9 +19,27 @@ import org.junit.jupiter.api.Test;
 
 class ClusterSummaryTests {
 
-    private static NodeReport report(int id, NodeRole role, @Nullable Integer leader, String health, String... problems) {
+    private static NodeReport report(
+            int id, NodeRole role, @Nullable Integer leader, String health, String... problems) {
         return new NodeReport(
-                NodeId.of(id), null, role, 7, leader == null ? null : NodeId.of(leader), 10, 10, 10, health, List.of(problems), null, null, 0, 0, 0, 0, null, null);
+                NodeId.of(id),
+                null,
+                role,
+                7,
+                leader == null ? null : NodeId.of(leader),
+                10,
+                10,
+                10,
+                health,
+                List.of(problems),
+                null,
+                null,
+                0,
+                0,
+                0,
+                0,
+                null,
+                null);
     }
 
     private static Node node(int id, long behind, @Nullable NodeReport report) {
@@ -88,7 +106,24 @@ class ClusterSummaryTests {
     @Test
     void theLeaderIsTheOneThatTheNewestTermHas() {
         NodeReport deposed = new NodeReport(
-                NodeId.of(0), null, LEADER, 6, NodeId.of(0), 10, 10, 10, "UP", List.of(), null, null, 0, 0, 0, 0, null, null);
+                NodeId.of(0),
+                null,
+                LEADER,
+                6,
+                NodeId.of(0),
+                10,
+                10,
+                10,
+                "UP",
+                List.of(),
+                null,
+                null,
+                0,
+                0,
+                0,
+                0,
+                null,
+                null);
         Node two = node(2, 0, report(2, FOLLOWER, 1, "UP"));
         assertSummary(
                 State.IMPAIRED,

@@ -19,7 +19,21 @@ import tools.jackson.databind.json.JsonMapper;
 class NodeReporterTests {
 
     private static final ReplicaStatus STATUS = new ReplicaStatus(
-            NodeId.of(0), NodeRole.LEADER, 7, NodeId.of(0), 40, 39, 42, 10, 9, true, null, null, null, ReplicaStatus.Counts.NONE, List.of());
+            NodeId.of(0),
+            NodeRole.LEADER,
+            7,
+            NodeId.of(0),
+            40,
+            39,
+            42,
+            10,
+            9,
+            true,
+            null,
+            null,
+            null,
+            ReplicaStatus.Counts.NONE,
+            List.of());
 
     /** As one on the network does. Consoles ask each second, and every node. */
     @Test

@@ -1,5 +1,6 @@
 package io.lightraft.server.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
@@ -20,10 +21,11 @@ class BackupEndpointTests extends HttpApiTestBase {
 
     @Test
     void isAFileOfSqlitesUnlessTextIsAskedFor() throws Exception {
-        assertThat(new String(backup("").body(), 0, 15)).isEqualTo("SQLite format 3");
-        assertThat(new String(backup("?fmt=delete&vacuum").body(), 0, 15)).isEqualTo("SQLite format 3");
+        assertThat(new String(backup("").body(), 0, 15, UTF_8)).isEqualTo("SQLite format 3");
+        assertThat(new String(backup("?fmt=delete&vacuum").body(), 0, 15, UTF_8))
+                .isEqualTo("SQLite format 3");
         HttpResponse<byte[]> text = backup("?fmt=sql");
-        assertThat(new String(text.body())).startsWith("PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n");
+        assertThat(new String(text.body(), UTF_8)).startsWith("PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n");
         assertThat(text.headers().firstValue("Content-Type")).hasValue("application/sql");
         assertThat(http.get("/db/backup?fmt=xml").status()).isEqualTo(400);
     }

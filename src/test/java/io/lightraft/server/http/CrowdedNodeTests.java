@@ -43,7 +43,8 @@ class CrowdedNodeTests {
         CompletableFuture<?> others = new CompletableFuture<>();
         try (SingleNode node = new SingleNode(directory, 4);
                 ClientWatch clients = new ClientWatch(WAITING);
-                HranaApi hrana = new HranaApi(NodeId.of(0), node.database, status, bodies, clients, new NodeClient(null))) {
+                HranaApi hrana =
+                        new HranaApi(NodeId.of(0), node.database, status, bodies, clients, new NodeClient(null))) {
             List<Route> routes = new ArrayList<>(hrana.routes());
             routes.addAll(HttpApi.routes(
                     node.database,

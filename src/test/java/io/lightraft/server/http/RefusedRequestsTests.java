@@ -147,7 +147,14 @@ class RefusedRequestsTests {
         Login login = new Login(TestUsers.of("secret-of-admin"));
         ApiHandler write = new ApiHandler(Set.of("POST"), (request, query, response) -> {});
         HttpListener listener = new HttpListener(
-                "127.0.0.1", 0, NodeId.of(0), guard, login, clients, List.of(new Route("/write", UserRole.WRITE, write)), tls);
+                "127.0.0.1",
+                0,
+                NodeId.of(0),
+                guard,
+                login,
+                clients,
+                List.of(new Route("/write", UserRole.WRITE, write)),
+                tls);
         listener.start();
         return listener;
     }

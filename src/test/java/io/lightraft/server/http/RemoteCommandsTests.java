@@ -1,5 +1,6 @@
 package io.lightraft.server.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.app.remote.BackupCommand;
@@ -69,7 +70,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
     }
 
     private int run(String command, String... words) {
-        PrintStream out = new PrintStream(errors);
+        PrintStream out = new PrintStream(errors, true, UTF_8);
         return command.equals(LoadCommand.NAME)
                 ? new LoadCommand(out).run(List.of(words), name -> null)
                 : new BackupCommand(out).run(List.of(words), name -> null);
@@ -82,14 +83,14 @@ class RemoteCommandsTests extends HttpApiTestBase {
     @Test
     void whatIsBackedUpCanBeLoadedInEveryForm() throws IOException {
         Files.writeString(directory.resolve("first.sql"), "CREATE TABLE t(a);\nINSERT INTO t VALUES('here');\n");
-        assertThat(load("first.sql", "--replace")).as(errors.toString()).isZero();
+        assertThat(load("first.sql", "--replace")).as(errors.toString(UTF_8)).isZero();
         for (String file : List.of("b.db", "b.sql", "b.db.gz", "b.sql.gz")) {
-            assertThat(backup(file)).as(errors.toString()).isZero();
-            assertThat(load(file, "--replace")).as(errors.toString()).isZero();
+            assertThat(backup(file)).as(errors.toString(UTF_8)).isZero();
+            assertThat(load(file, "--replace")).as(errors.toString(UTF_8)).isZero();
         }
         assertThat(backup("last.sql")).isZero();
         assertThat(Files.readString(directory.resolve("last.sql"))).contains("INSERT INTO \"t\" VALUES('here');");
-        assertThat(errors.toString()).isEmpty();
+        assertThat(errors.toString(UTF_8)).isEmpty();
     }
 
     @Test
@@ -110,10 +111,10 @@ class RemoteCommandsTests extends HttpApiTestBase {
             String file = directory + "/encrypted.sql";
 
             assertThat(run(BackupCommand.NAME, "--ca", String.valueOf(pem.ca()), address, file))
-                    .as(errors.toString())
+                    .as(errors.toString(UTF_8))
                     .isZero();
             assertThat(run(LoadCommand.NAME, "--replace", "--ca", String.valueOf(pem.ca()), address, file))
-                    .as(errors.toString())
+                    .as(errors.toString(UTF_8))
                     .isZero();
             Path password = Files.writeString(directory.resolve("admin.password"), "first password\n");
             for (String name : List.of("admin@", "", "admin:an%20old%20one@")) {
@@ -125,11 +126,11 @@ class RemoteCommandsTests extends HttpApiTestBase {
                                 password.toString(),
                                 "https://" + name + "127.0.0.1:" + encrypted.port(),
                                 file))
-                        .as(errors.toString())
+                        .as(errors.toString(UTF_8))
                         .isZero();
             }
             assertThat(run(BackupCommand.NAME, address, file)).isEqualTo(1);
-            assertThat(errors.toString().lines())
+            assertThat(errors.toString(UTF_8).lines())
                     .singleElement()
                     .asString()
                     .contains("is not trusted")
@@ -169,7 +170,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
             assertThat(run(BackupCommand.NAME, "--ca", ca, "127.0.0.1:" + encrypted.port(), directory + "/x"))
                     .isEqualTo(1);
         }
-        assertThat(errors.toString()).contains("is not trusted: " + reason);
+        assertThat(errors.toString(UTF_8)).contains("is not trusted: " + reason);
     }
 
     @Test
@@ -178,7 +179,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
             errors.reset();
             String address = "http://ann:" + password + "@" + nobody;
             assertThat(run(BackupCommand.NAME, address, directory + "/x")).isEqualTo(1);
-            assertThat(errors.toString())
+            assertThat(errors.toString(UTF_8))
                     .as(password)
                     .contains(nobody, "--password-file FILE")
                     .doesNotContain("secret", "word@");
@@ -197,7 +198,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
                 assertThat(run(BackupCommand.NAME, "--url=" + url, file)).isEqualTo(1);
                 assertThat(run(LoadCommand.NAME, address(), url)).isEqualTo(1); // taken for the file
 
-                assertThat(errors.toString()).as(url).doesNotContain("cret", "word@");
+                assertThat(errors.toString(UTF_8)).as(url).doesNotContain("cret", "word@");
             }
         }
     }
@@ -223,15 +224,14 @@ class RemoteCommandsTests extends HttpApiTestBase {
         Path file = Files.writeString(directory.resolve("some.sql"), "CREATE TABLE t(a);");
 
         assertThat(run(LoadCommand.NAME, file.toString(), "--replace", "--lightraft.config=" + config))
-                .as(errors.toString())
+                .as(errors.toString(UTF_8))
                 .isZero();
 
         Files.writeString(config, Files.readString(config).replaceFirst("(?s)\\[\\[nodes]].*?(?=\\[\\[nodes]])", ""));
-        Files.writeString(
-                config, Files.readString(config).replace("httpBindPort = " + port, "httpBindPort = " + down));
+        Files.writeString(config, Files.readString(config).replace("httpBindPort = " + port, "httpBindPort = " + down));
         assertThat(run(BackupCommand.NAME, file.toString(), "--lightraft.config", config.toString()))
                 .isEqualTo(1);
-        assertThat(errors.toString().strip())
+        assertThat(errors.toString(UTF_8).strip())
                 .isEqualTo("no node answers at http://" + nobody + ". Start it, or name another one.");
     }
 
@@ -241,7 +241,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
         assertThat(load("wrong.sql", "--replace")).isEqualTo(1);
         assertThat(load("missing.sql")).isEqualTo(1);
         assertThat(run(BackupCommand.NAME, nobody, directory + "/x")).isEqualTo(1);
-        assertThat(errors.toString().lines())
+        assertThat(errors.toString(UTF_8).lines())
                 .containsExactly(
                         "load failed: no such table: u (line 2). Nothing was changed.",
                         "load failed: there is no file " + directory + "/missing.sql",
@@ -266,7 +266,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
             assertThat(run(LoadCommand.NAME, address, directory + "/some.sql")).isEqualTo(1);
             ended.join();
         }
-        assertThat(errors.toString())
+        assertThat(errors.toString(UTF_8))
                 .startsWith(
                         "load failed: the node was lost before it answered, so it is not known whether it loaded the"
                                 + " file. Look at the tables before you try again (");

@@ -127,7 +127,8 @@ final class SqliteEngine implements SqlEngine {
 
     @Override
     public synchronized Description describe(Session session, ParsedStatement statement, ReadOptions options) {
-        try (PreparedStatement prepared = connection.prepareStatement(statement.text().sql())) {
+        try (PreparedStatement prepared =
+                connection.prepareStatement(statement.text().sql())) {
             return new Description(List.of(), Cursor.describe(prepared), true);
         } catch (SQLException e) {
             throw new SqlFailure(e.getErrorCode(), String.valueOf(e.getMessage()));

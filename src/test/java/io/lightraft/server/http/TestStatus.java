@@ -77,6 +77,7 @@ final class TestStatus implements Supplier<ReplicaStatus> {
     }
 
     private static Member member(int id) {
-        return new Member(NodeId.of(id), "127.0.0.1:" + (6453 + id), "127.0.0.1:" + (56453 + id), "127.0.0.1:" + (4001 + id));
+        return new Member(
+                NodeId.of(id), "127.0.0.1:" + (6453 + id), "127.0.0.1:" + (56453 + id), "127.0.0.1:" + (4001 + id));
     }
 }

@@ -53,7 +53,8 @@ public abstract class ListenerTestSupport {
     private final List<QueryListener> listeners = new ArrayList<>();
 
     private static MemberStatus member(int id, @Nullable Long matchIndex, @Nullable Long lag) {
-        Member member = new Member(NodeId.of(id), "127.0.0.1:" + (6453 + id), "127.0.0.1:" + (56453 + id), "127.0.0.1:400" + id);
+        Member member = new Member(
+                NodeId.of(id), "127.0.0.1:" + (6453 + id), "127.0.0.1:" + (56453 + id), "127.0.0.1:400" + id);
         return new MemberStatus(member, true, id == 1, matchIndex, lag, id == 1 ? null : Boolean.TRUE);
     }
 

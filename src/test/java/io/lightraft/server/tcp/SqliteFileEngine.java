@@ -92,8 +92,7 @@ class SqliteFileEngine implements SqlEngine {
     }
 
     @Override
-    public void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink)
-            throws IOException {
+    public void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink) throws IOException {
         List<Statement> statements = request.given();
         for (Statement statement : statements) {
             run(session, statement, options, sink);

@@ -68,9 +68,7 @@ class BackupsTests {
     void close() throws IOException {
         sql.close();
         node.close();
-        assertThat(Files.list(directory.resolve("copies")))
-                .as("what is left behind")
-                .isEmpty();
+        assertThat(directory.resolve("copies")).as("what is left behind").isEmptyDirectory();
     }
 
     private String content(Path file) throws SQLException {

@@ -57,7 +57,8 @@ class DiskSpaceOnNodesTests {
 
     @Test
     void learnersAndSilentMembersKeepNobodyFromLoading() throws Exception {
-        assertThat(check(SELF, new Disk(NodeId.of(1), false, 0L), new Disk(NodeId.of(2), false, 0L))).hasSize(1);
+        assertThat(check(SELF, new Disk(NodeId.of(1), false, 0L), new Disk(NodeId.of(2), false, 0L)))
+                .hasSize(1);
         assertThat(check(SELF, new Disk(NodeId.of(1), true, null), new Disk(NodeId.of(2), true, null)))
                 .isEmpty();
     }

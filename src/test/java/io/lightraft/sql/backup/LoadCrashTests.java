@@ -68,8 +68,7 @@ class LoadCrashTests {
                 state.apply(entries); // those that it lacks
                 assertThat(content(state.file())).as("%s", stop).isEqualTo(loaded);
             }
-            assertThat(Files.list(stop).map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrder("node.sqlite", "log");
+            assertThat(stop.toFile().list()).containsExactlyInAnyOrder("node.sqlite", "log");
         }
         System.out.println("stopped at " + outcomes.size() + " steps: " + outcomes.indexOf("new") + " times the old");
         assertThat(outcomes).contains("old", "new").isSortedAccordingTo((a, b) -> b.compareTo(a));

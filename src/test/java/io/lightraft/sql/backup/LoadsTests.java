@@ -63,9 +63,7 @@ class LoadsTests {
     void close() throws Exception {
         sql.close();
         node.close();
-        assertThat(Files.list(directory.resolve("received")))
-                .as("what is left behind")
-                .isEmpty();
+        assertThat(directory.resolve("received")).as("what is left behind").isEmptyDirectory();
         assertThat(Files.list(node.machine.file().getParent())).containsExactly(node.machine.file());
         Path later = directory.resolve("later.sqlite");
         try (SqliteStateMachine other = SqliteStateMachine.open(later, ClusterLimits.DEFAULT)) {

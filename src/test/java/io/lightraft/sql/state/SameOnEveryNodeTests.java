@@ -169,7 +169,11 @@ class SameOnEveryNodeTests {
         nodes.run("CREATE TABLE t(id INTEGER PRIMARY KEY, v)");
         nodes.edit("INSERT INTO t VALUES(9223372036854775807, 'of a file that was loaded')");
         nodes.runAsTransaction(
-                "SAVEPOINT s", "DELETE FROM t", "CREATE TABLE u(a)", "INSERT INTO u VALUES(1)", "ROLLBACK TO s",
+                "SAVEPOINT s",
+                "DELETE FROM t",
+                "CREATE TABLE u(a)",
+                "INSERT INTO u VALUES(1)",
+                "ROLLBACK TO s",
                 "INSERT INTO t(v) VALUES(1)");
         assertThat(nodes.value("SELECT count(*) FROM t")).isEqualTo(1L);
     }

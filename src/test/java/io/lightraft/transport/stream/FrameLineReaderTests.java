@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -52,6 +53,13 @@ class FrameLineReaderTests {
             public int read() {
                 taken.incrementAndGet();
                 return 'x';
+            }
+
+            @Override
+            public int read(byte[] into, int offset, int length) {
+                Arrays.fill(into, offset, offset + length, (byte) 'x');
+                taken.addAndGet(length);
+                return length;
             }
         };
         FrameLineReader lines = new FrameLineReader(endless, 100_000, () -> {});
