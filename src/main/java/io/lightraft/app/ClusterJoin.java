@@ -113,7 +113,8 @@ final class ClusterJoin {
                 return false;
             }
             if (members.valueStream()
-                    .anyMatch(member -> member.path("id").asString().equals(self.nodeId().toString()))) {
+                    .anyMatch(member ->
+                            member.path("id").asString().equals(self.nodeId().toString()))) {
                 return true;
             }
             HttpResponse<String> added = send(request(other, "/admin/members")

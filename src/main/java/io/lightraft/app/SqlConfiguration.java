@@ -65,8 +65,7 @@ class SqlConfiguration {
             TransactionServer server,
             HttpTransport transport,
             ExecutorService transactionThreads) {
-        PeerCalls peers =
-                (peer, json, timeout) -> transport.call(peer, PeerCallServlet.TRANSACTION, json, timeout);
+        PeerCalls peers = (peer, json, timeout) -> transport.call(peer, PeerCallServlet.TRANSACTION, json, timeout);
         TransactionClient transactions =
                 new TransactionClient(node.id(), replica, server, peers, transactionThreads, readers);
         return new Database(

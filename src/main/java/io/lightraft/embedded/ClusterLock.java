@@ -177,7 +177,8 @@ final class ClusterLock {
                 silent.put(other.getKey(), known);
             }
             long theirs = number(other.getValue());
-            boolean first = theirs < number || theirs == number && other.getKey().compareTo(node) < 0;
+            boolean first =
+                    theirs < number || theirs == number && other.getKey().compareTo(node) < 0;
             if (first && !isDead(known)) {
                 return other.getKey();
             }

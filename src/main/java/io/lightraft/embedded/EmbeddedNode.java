@@ -240,7 +240,8 @@ public final class EmbeddedNode implements AutoCloseable {
     private boolean isMember(NodeId nodeId) {
         ReplicaStatus now = status();
         return now != null
-                && now.members().stream().anyMatch(known -> known.member().nodeId().equals(nodeId));
+                && now.members().stream()
+                        .anyMatch(known -> known.member().nodeId().equals(nodeId));
     }
 
     /**

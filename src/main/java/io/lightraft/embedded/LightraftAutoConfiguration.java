@@ -50,8 +50,7 @@ public class LightraftAutoConfiguration {
     }
 
     @Bean
-    static SchemaChangeLock lightraftSchemaChangeLock(
-            ConfigurableListableBeanFactory beans, Environment environment) {
+    static SchemaChangeLock lightraftSchemaChangeLock(ConfigurableListableBeanFactory beans, Environment environment) {
         return new SchemaChangeLock(beans, environment);
     }
 }

@@ -101,9 +101,8 @@ final class ConnectionUrl {
         try {
             return java.net.URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw invalid(
-                    "In the URL, '" + value + "' has a % that is not followed by two hex digits."
-                            + " Write %25 for a percent sign");
+            throw invalid("In the URL, '" + value + "' has a % that is not followed by two hex digits."
+                    + " Write %25 for a percent sign");
         }
     }
 

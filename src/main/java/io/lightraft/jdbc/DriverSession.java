@@ -177,8 +177,7 @@ final class DriverSession {
 
     /** Sends BEGIN together with the steps, and returns the reply, positioned at the first of those steps. */
     ReplyReader begin(List<Step> steps, String firstSql, Call call) throws SQLException {
-        boolean learns =
-                !readOnly && url.get(Property.BEGIN).equals("auto") && SqlKind.of(firstSql) != SqlKind.WRITE;
+        boolean learns = !readOnly && url.get(Property.BEGIN).equals("auto") && SqlKind.of(firstSql) != SqlKind.WRITE;
         List<Step> all = new ArrayList<>(steps.size() + 1);
         all.add(new Step(When.ALWAYS, beginSql(learns && !beginModes.writesSoon(firstSql))));
         all.addAll(steps);

@@ -53,8 +53,7 @@ final class PlanRunner {
      *
      * @throws ReplicaException if the next statement was not run, or its outcome is unknown
      */
-    void runSteps(Session session, StatementPlan plan, ReadOptions options, AnswerCounter answers)
-            throws IOException {
+    void runSteps(Session session, StatementPlan plan, ReadOptions options, AnswerCounter answers) throws IOException {
         while (answers.next() < plan.size()) {
             boolean wasOpen = session.isInTransaction();
             session.createdRelations = wasOpen ? session.createdRelations : null;

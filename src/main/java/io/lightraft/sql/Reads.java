@@ -38,11 +38,7 @@ final class Reads {
     /**
      * @param work how long a statement may run if its client sets no limit
      */
-    Reads(
-            Replicator<List<StatementResult>> replicator,
-            ReaderPool readers,
-            ClusterCommands commands,
-            Duration work) {
+    Reads(Replicator<List<StatementResult>> replicator, ReaderPool readers, ClusterCommands commands, Duration work) {
         this.replicator = replicator;
         this.readers = readers;
         this.commands = commands;

@@ -131,7 +131,8 @@ final class SchemaChecks {
         if (made.equals("VIEW") || made.equals("TRIGGER")) {
             return 0; // SQLite only parses the definition
         }
-        boolean small = sizes.largest() < QuerySize.MAX_SMALL_SIZE && statement.text().sizeBound() < MIN_HEAVY_SIZE;
+        boolean small =
+                sizes.largest() < QuerySize.MAX_SMALL_SIZE && statement.text().sizeBound() < MIN_HEAVY_SIZE;
         double triggers = table == null || known.triggers.isEmpty()
                 ? 0
                 : known.triggers.getOrDefault(table.toLowerCase(Locale.ROOT), 0.0);

@@ -187,7 +187,8 @@ final class SessionTransactions {
             case UNKNOWN ->
                 throw new ReplicaException.OutcomeUnknown("outcome unknown: " + reply.message() + " while the"
                         + " transaction was being committed. Look whether it took effect before you repeat it.");
-            case OPEN, GONE, NOT_DONE, NOT_LEADER, NOT_KNOWN -> new Failed(SqlErrors.NOT_DONE, ROLLED_BACK + reply.message() + AGAIN);
+            case OPEN, GONE, NOT_DONE, NOT_LEADER, NOT_KNOWN ->
+                new Failed(SqlErrors.NOT_DONE, ROLLED_BACK + reply.message() + AGAIN);
         };
     }
 

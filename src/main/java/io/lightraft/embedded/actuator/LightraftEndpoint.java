@@ -46,7 +46,8 @@ public final class LightraftEndpoint {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Has a plain number as its id, because the application's JSON mapper may ignore the annotations of NodeId. */
-    public record NodeHash(int nodeId, @Nullable String hash, @Nullable Boolean equal) {}
+    public record NodeHash(
+            int nodeId, @Nullable String hash, @Nullable Boolean equal) {}
 
     private final EmbeddedNode node;
 

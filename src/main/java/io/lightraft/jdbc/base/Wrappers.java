@@ -11,7 +11,7 @@ public final class Wrappers {
         if (type.isInstance(object)) {
             return type.cast(object);
         }
-        throw new SQLException(
-                "This is not a " + type.getName() + ", but a " + object.getClass().getName() + ".");
+        throw new SQLException("This is not a " + type.getName() + ", but a "
+                + object.getClass().getName() + ".");
     }
 }

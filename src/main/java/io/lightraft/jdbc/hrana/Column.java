@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param declaredType the type as written in CREATE TABLE, or null for an expression
  * @param table the table that the column comes from, or null for an expression or if the node doesn't say
  */
-public record Column(String name, @Nullable String declaredType, @Nullable String table) {
+public record Column(
+        String name,
+        @Nullable String declaredType,
+        @Nullable String table) {
 
     public Column(String name, @Nullable String declaredType) {
         this(name, declaredType, null);

@@ -201,9 +201,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
         } else if (part instanceof Failed failed) {
             error = failed.error;
         } else if (part instanceof End end) {
-            throw end.refusal == null
-                    ? new IOException("the answer broke off")
-                    : new RefusedException(end.refusal);
+            throw end.refusal == null ? new IOException("the answer broke off") : new RefusedException(end.refusal);
         }
         return null;
     }

@@ -133,7 +133,8 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
     }
 
     /** What a text says. The offset is null if it has none. */
-    private record DateTimeText(LocalDateTime local, @Nullable ZoneOffset offset) {}
+    private record DateTimeText(
+            LocalDateTime local, @Nullable ZoneOffset offset) {}
 
     private static DateTimeText parse(Object value) throws SQLException {
         String text = Values.text(value).strip();

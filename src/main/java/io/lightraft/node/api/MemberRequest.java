@@ -13,8 +13,7 @@ import java.util.List;
  * @param demote node ids of members that become learners and stay so
  * @param remove node ids of members to remove
  */
-public record MemberRequest(
-        List<NodeAddresses> add, List<NodeId> promote, List<NodeId> demote, List<NodeId> remove) {
+public record MemberRequest(List<NodeAddresses> add, List<NodeId> promote, List<NodeId> demote, List<NodeId> remove) {
 
     public MemberRequest {
         add = List.copyOf(add);

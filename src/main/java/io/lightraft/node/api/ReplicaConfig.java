@@ -52,7 +52,11 @@ public record ReplicaConfig(
      * heartbeats, so that random election timeouts, which are whole ticks, seldom collide.
      */
     public static ReplicaConfig of(
-            NodeId nodeId, List<Member> members, int heartbeatIntervalMillis, int electionTimeoutMillis, long logEntries) {
+            NodeId nodeId,
+            List<Member> members,
+            int heartbeatIntervalMillis,
+            int electionTimeoutMillis,
+            long logEntries) {
         int tickMillis = Math.max(1, heartbeatIntervalMillis / TICKS_PER_HEARTBEAT);
         return new ReplicaConfig(
                 nodeId,

@@ -181,8 +181,8 @@ public final class PoisonEntry {
         // A report that is not a promise expires unless it is repeated. Even a promise ends when its sender loses its
         // disk.
         fates.entrySet()
-                .removeIf(report ->
-                        contacts.isBlank(report.getKey()) || !isPromise(report.getValue()) && !isPresent(report.getKey()));
+                .removeIf(report -> contacts.isBlank(report.getKey())
+                        || !isPromise(report.getValue()) && !isPresent(report.getKey()));
         if (--ticksToReport <= 0) {
             ticksToReport = REPORT_INTERVAL_MILLIS / tickMillis;
             raft.otherMembers().stream()

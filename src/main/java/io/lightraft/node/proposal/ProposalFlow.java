@@ -62,7 +62,8 @@ public final class ProposalFlow<R> {
      * @param repeatable whether applying the command a second time does nothing and returns the first result
      */
     public void propose(byte[] command, boolean repeatable, CompletableFuture<R> future, long timeoutMillis) {
-        origin.propose(new PendingProposal<>(command, repeatable, future, LoopDeadline.after(nowMillis, timeoutMillis)));
+        origin.propose(
+                new PendingProposal<>(command, repeatable, future, LoopDeadline.after(nowMillis, timeoutMillis)));
     }
 
     public void lockWrites(CompletableFuture<WriteLock<R>> granted, long timeoutMillis, QueuedWriteLock.Loop<R> loop) {

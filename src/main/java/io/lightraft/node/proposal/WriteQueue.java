@@ -93,7 +93,8 @@ final class WriteQueue<R> {
 
         @Override
         public void serve() {
-            parkedBytes -= commands.stream().mapToLong(command -> command.length).sum();
+            parkedBytes -=
+                    commands.stream().mapToLong(command -> command.length).sum();
             Frame.ProposalReplies replies = intake.accept(frame, term);
             if (replies != null) {
                 answer.accept(from, replies);

@@ -180,7 +180,8 @@ public final class SnapshotFiles implements SnapshotStore {
      */
     public String[] words(String name, int texts, int numbers) throws IOException {
         Path file = directory.resolve(name);
-        String[] words = Files.readString(file, StandardCharsets.ISO_8859_1).strip().split(" ");
+        String[] words =
+                Files.readString(file, StandardCharsets.ISO_8859_1).strip().split(" ");
         if (words[0].matches("[1-9][0-9]*") && !words[0].equals(FORMAT)) {
             throw new IOException("the file " + file + " has format version " + words[0]
                     + ", which is not known to this release (it knows " + FORMAT + "); start a newer release");

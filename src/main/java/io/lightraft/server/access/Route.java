@@ -25,7 +25,8 @@ public record Route(String path, UserRole role, HttpRequestHandler handler, Pred
      */
     public static List<Route> mostSpecificFirst(List<Route> routes) {
         return routes.stream()
-                .sorted(Comparator.comparingInt(route -> route.path.endsWith("*") ? -route.path.length() : Integer.MIN_VALUE))
+                .sorted(Comparator.comparingInt(
+                        route -> route.path.endsWith("*") ? -route.path.length() : Integer.MIN_VALUE))
                 .toList();
     }
 

@@ -57,7 +57,8 @@ record AdminRequest(ServerRequest request) {
     NodeId pathNodeId() {
         String text = request.pathVariable("id");
         if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > MAX_NODE_ID) {
-            throw Problem.badRequest("'" + text + "' is not the index of a node, a number from 0 to " + MAX_NODE_ID + ".");
+            throw Problem.badRequest(
+                    "'" + text + "' is not the index of a node, a number from 0 to " + MAX_NODE_ID + ".");
         }
         return NodeId.of(Integer.parseInt(text));
     }

@@ -71,7 +71,8 @@ record ClusterSummary(State state, String words, @Nullable Leader leader) {
             }
         }
         Leader found = leader;
-        return nodes.stream().anyMatch(node -> found != null && node.nodeId().equals(found.nodeId()) && node.isPresent())
+        return nodes.stream()
+                        .anyMatch(node -> found != null && node.nodeId().equals(found.nodeId()) && node.isPresent())
                 ? found
                 : null;
     }

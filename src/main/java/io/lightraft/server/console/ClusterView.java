@@ -21,7 +21,8 @@ public final class ClusterView {
      * @param slowMillis the duration from which a statement counts as slow on that node; null if none ever does
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record NodeSlowStatements(NodeId nodeId, @Nullable Long slowMillis, List<SlowStatement> statements) {}
+    public record NodeSlowStatements(
+            NodeId nodeId, @Nullable Long slowMillis, List<SlowStatement> statements) {}
 
     /**
      * The slow statements of all nodes.

@@ -49,7 +49,8 @@ final class StreamForwarding {
      *
      * @throws HranaException if the node gives no answer
      */
-    void forward(NodeId node, byte[] body, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    void forward(NodeId node, byte[] body, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
         if (request.getHeader(FORWARDED) != null) {
             throw ClientStreams.expired(); // the nodes don't agree on who is who
         }
@@ -100,7 +101,8 @@ final class StreamForwarding {
         }
     }
 
-    private static int read(NodeId node, InputStream body, byte[] piece, HttpServletResponse response) throws IOException {
+    private static int read(NodeId node, InputStream body, byte[] piece, HttpServletResponse response)
+            throws IOException {
         try {
             return body.read(piece);
         } catch (IOException e) {

@@ -61,7 +61,8 @@ public final class HttpListener implements AutoCloseable {
             List<Route> sql,
             @Nullable Tls tls)
             throws IOException {
-        routes = Stream.concat(sql.stream(), HttpApi.managementRoutes(management).stream()).toList();
+        routes = Stream.concat(sql.stream(), HttpApi.managementRoutes(management).stream())
+                .toList();
         front = new FrontServlet(nodeId, guard, new LoginGuard(login), routes);
         server = new TomcatPort(host, port, HEAP_BYTES_PER_CONNECTION, HttpListener::configure);
         if (tls != null) {

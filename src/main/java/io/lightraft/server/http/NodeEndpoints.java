@@ -147,7 +147,8 @@ final class NodeEndpoints {
                 },
                 "voter",
                 now.members().stream()
-                        .anyMatch(member -> member.voter() && member.member().nodeId().equals(now.nodeId())),
+                        .anyMatch(member ->
+                                member.voter() && member.member().nodeId().equals(now.nodeId())),
                 "commit_index",
                 now.commitIndex(),
                 "applied_index",

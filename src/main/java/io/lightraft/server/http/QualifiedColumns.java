@@ -49,8 +49,8 @@ final class QualifiedColumns implements ResultSink {
         return new QualifiedColumns(sink, described);
     }
 
-    private static List<Column> describe(SqlEngine engine, Session session, ParsedStatement statement, ReadOptions options)
-            throws IOException {
+    private static List<Column> describe(
+            SqlEngine engine, Session session, ParsedStatement statement, ReadOptions options) throws IOException {
         try {
             return engine.describe(session, statement, options).columns();
         } catch (SqlFailure | ReplicaException.Rejected e) {

@@ -231,9 +231,9 @@ final class DotCommands {
         }
         Duration freshness = words.length > 1 ? DurationText.parseOrSeconds(words[1]) : null;
         if (words.length > 1 && freshness == null) {
-            table.error(
-                    "\"" + words[1] + "\" is not a duration. Usage: .consistency none TIME, such as 500ms, 2s or 1m, since the"
-                            + " leader was last heard of.");
+            table.error("\"" + words[1]
+                    + "\" is not a duration. Usage: .consistency none TIME, such as 500ms, 2s or 1m, since the"
+                    + " leader was last heard of.");
             return;
         }
         settings.freshness = freshness;

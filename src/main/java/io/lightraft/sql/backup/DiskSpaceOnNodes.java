@@ -24,7 +24,8 @@ public final class DiskSpaceOnNodes {
      *
      * @param freeBytes null for this node, and for a node that didn't report it
      */
-    public record Disk(NodeId nodeId, boolean voter, @Nullable Long freeBytes) {
+    public record Disk(
+            NodeId nodeId, boolean voter, @Nullable Long freeBytes) {
 
         boolean lacks(long bytes) {
             return freeBytes != null && freeBytes - MIN_FREE_DISK_BYTES < bytes;

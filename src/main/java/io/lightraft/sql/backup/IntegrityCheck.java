@@ -26,7 +26,8 @@ import org.sqlite.SQLiteConnection;
  */
 final class IntegrityCheck {
 
-    private static final Pattern OF_INDEX = Pattern.compile("(a row|rowid|non-unique|wrong|unchecked) .* index (?<name>.*)");
+    private static final Pattern OF_INDEX =
+            Pattern.compile("(a row|rowid|non-unique|wrong|unchecked) .* index (?<name>.*)");
     private static final String REPEATS = "non-unique";
     /** Begins a message of our own, about an index that SQLite's check did not get through. */
     private static final String UNCHECKED = "unchecked entries in index ";

@@ -150,7 +150,10 @@ record StatementShape(String sql, boolean whole) {
                 return false;
             }
             boolean inList = listDepth >= 0 && depth == listDepth + 1 && (last.isOther('(') || last.isOther(','));
-            return inList || afterDistinctFrom || follows(BEFORE_VALUES) || "=<>|".indexOf(text.charAt(last.end() - 1)) >= 0;
+            return inList
+                    || afterDistinctFrom
+                    || follows(BEFORE_VALUES)
+                    || "=<>|".indexOf(text.charAt(last.end() - 1)) >= 0;
         }
 
         private boolean follows(Set<String> words) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 public final class Savepoints<S extends @Nullable Object> {
 
     /** A savepoint, or a BEGIN, which has no name. A savepoint's name may be empty. */
-    private record Savepoint<S extends @Nullable Object>(@Nullable String name, S state) {}
+    private record Savepoint<S extends @Nullable Object>(
+            @Nullable String name, S state) {}
 
     private final List<Savepoint<S>> open = new ArrayList<>();
 

@@ -85,7 +85,9 @@ final class VisibleSchema {
             return sql;
         }
         SqlHead head = SqlHead.of(sql);
-        if (head.verb().equals("EXPLAIN") || head.word().equals("VIEW") || head.word().equals("TRIGGER")) {
+        if (head.verb().equals("EXPLAIN")
+                || head.word().equals("VIEW")
+                || head.word().equals("TRIGGER")) {
             return sql; // the plan or the stored definition would show the change
         }
         List<Token> tokens = SqlLexer.tokens(sql);
@@ -126,7 +128,9 @@ final class VisibleSchema {
 
     /** Whether the tables that a statement reads, and not the one that it writes, come after this token. */
     private static boolean beginsQuery(Token token, SqlHead head) {
-        return token.isWord("SELECT") || token.isWord("WITH") || token.isWord("FROM") && head.verb().equals("UPDATE");
+        return token.isWord("SELECT")
+                || token.isWord("WITH")
+                || token.isWord("FROM") && head.verb().equals("UPDATE");
     }
 
     /** SQLite also takes a string literal for a table's name. */

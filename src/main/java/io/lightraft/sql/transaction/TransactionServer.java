@@ -198,8 +198,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     void endOverdue() {
         long now = time.nanoTime();
         boolean fillsDisk = isDiskShort();
-        Set<NodeId> gone =
-                open.values().stream().anyMatch(ServedTransaction::holdsOthersUp) ? unreachable() : Set.of();
+        Set<NodeId> gone = open.values().stream().anyMatch(ServedTransaction::holdsOthersUp) ? unreachable() : Set.of();
         open.forEach((name, served) -> {
             try {
                 String reason = fillsDisk && served.isWorking()
