@@ -36,12 +36,14 @@
     <run.jvmArguments/>
     <!-- Tests with this tag are left out of ./mvnw verify, which takes minutes; the profile "thorough" runs them too. -->
     <excludedGroups>thorough</excludedGroups>
-    <!-- Whether generated tests try all of their seeds, or a tenth. -->
+    <!-- Whether generated tests try all of their seeds, or a few. -->
     <thorough>false</thorough>
     <!-- The quick build ends before the second compiler of the JVM pays: a quarter less work. -->
-    <test.jvmArguments>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvmArguments>
+    <test.jvmArguments>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</test.jvmArguments>
     <!-- So many classes of tests run at a time, in a process each: most wait for time-outs and disks half of their time. -->
-    <test.forks>4</test.forks>
+    <test.forks>3</test.forks>
+    <!-- The quick build checks the format of what differs from this commit; all files take half a minute. -->
+    <format.since>HEAD</format.since>
     <dist>${project.build.directory}/lightraft</dist>
     <driver>${project.build.directory}/lightraft-jdbc-${project.version}</driver>
     <starter>${project.build.directory}/lightraft-spring-boot-starter-${project.version}</starter>
@@ -236,9 +238,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
+          <!-- Libraries of the tests bring annotation processors along, which nothing here needs. -->
+          <proc>none</proc>
           <compilerArgs>
-            <!-- processing: no annotation processors here; classfile: annotations of optional libraries. -->
-            <arg>-Xlint:all,-processing,-classfile,-serial</arg>
+            <!-- classfile: annotations of optional libraries. -->
+            <arg>-Xlint:all,-classfile,-serial</arg>
             <arg>-Werror</arg>
           </compilerArgs>
         </configuration>
@@ -259,8 +263,11 @@
         <executions>
           <execution>
             <goals><goal>check</goal></goals>
-            <!-- Behind the tests, as who only wants to start a node should not wait for it. -->
+            <!-- After the tests: whoever only wants to start a node should not wait for it. -->
             <phase>verify</phase>
+            <configuration>
+              <ratchetFrom>${format.since}</ratchetFrom>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -513,7 +520,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Behind the plugin above, as it installs what that one has made in the same phase. -->
+      <!-- After the plugin above, as it installs what that one has made in the same phase. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
@@ -594,6 +601,18 @@
         <test.jvmArguments/>
         <!-- Long simulations leave no processor idle. -->
         <test.forks>2</test.forks>
+        <format.since>NONE</format.since>
+      </properties>
+    </profile>
+    <profile>
+      <id>without-git</id>
+      <activation>
+        <file>
+          <missing>${basedir}/.git</missing>
+        </file>
+      </activation>
+      <properties>
+        <format.since>NONE</format.since>
       </properties>
     </profile>
   </profiles>

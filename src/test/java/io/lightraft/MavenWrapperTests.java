@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code mvnw} on machines with and without Maven; what it downloads comes from a server in this test. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "runs the shell script")
+@Tag("thorough")
 class MavenWrapperTests {
 
     private static final String ARCHIVE = "apache-maven-3.9.16";

@@ -4,11 +4,13 @@ import io.lightraft.Seeds;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Generated sequences of statements mean the same to a cluster as to plain SQLite. */
+@Tag("thorough")
 class ClusterDifferentialTests {
 
     @TempDir

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -134,6 +135,7 @@ class ClusterTests {
     }
 
     @Test
+    @Tag("thorough")
     void aNodeThatWasAwayCatchesUp() throws Exception {
         int leader = cluster.awaitLeader();
         int away = (leader + 1) % 3;
@@ -227,6 +229,7 @@ class ClusterTests {
     }
 
     @Test
+    @Tag("thorough")
     void everyLineOfTheLogNamesItsNodeAndNoneWarns(CapturedOutput output) throws Exception {
         int leader = cluster.awaitLeader();
         cluster.http(leader).run("CREATE TABLE " + t + "(id INTEGER)");

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -463,6 +464,7 @@ class HranaTests {
     }
 
     @Test
+    @Tag("thorough")
     void aStreamThatStoresTooMuchMakesRoomForOthers() throws Exception {
         Map<String, Object> store = Map.of("type", "store_sql", "sql_id", 0, "sql", "x".repeat(20_000_000));
         client.pipeline(0, store);

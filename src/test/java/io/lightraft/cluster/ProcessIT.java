@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes, which are killed, stopped and started while people and programs write. */
+@Tag("thorough")
 class ProcessIT {
 
     private static final Duration TIMEOUT = LocalCluster.TIMEOUT;
@@ -60,7 +61,6 @@ class ProcessIT {
     }
 
     @Test
-    @Tag("thorough")
     void everyNodeReadsInTheZoneOfTheClusterWhateverThatOfItsMachine() throws Exception {
         String local = "datetime(id, 'unixepoch', 'localtime')";
         cluster.http(0).run("INSERT INTO " + t + " VALUES(1720000000)");
@@ -79,7 +79,7 @@ class ProcessIT {
     void writesKeepTheirWordWhileTheLeaderIsKilledAndComesBack() throws Exception {
         try (WriteLoad load = new WriteLoad(t)) {
             startLoad(load);
-            for (int round = 0; round < (Boolean.getBoolean("thorough") ? 2 : 1); round++) {
+            for (int round = 0; round < 2; round++) {
                 awaitProgress(load, 100);
                 int leader = cluster.leader();
                 cluster.node(leader).kill();
@@ -101,7 +101,6 @@ class ProcessIT {
     }
 
     @Test
-    @Tag("thorough")
     void whatWasAcknowledgedOutlivesTheDeathOfAllNodes() throws Exception {
         try (WriteLoad load = new WriteLoad(t)) {
             startLoad(load);
@@ -123,7 +122,6 @@ class ProcessIT {
     }
 
     @Test
-    @Tag("thorough")
     void aWriteTypedOnAFollowerWhileTheLeaderDiesIsAnsweredWithWhatBecameOfIt() throws Exception {
         int leader = cluster.leader();
         List<NcClient> typists = new ArrayList<>();
@@ -147,7 +145,6 @@ class ProcessIT {
     }
 
     @Test
-    @Tag("thorough")
     void aLeaderThatWasFrozenGivesNoStaleReadWhenItGoesOn() throws Exception {
         int old = cluster.leader();
         cluster.http(old).run("INSERT INTO " + t + " VALUES(1)");
@@ -177,7 +174,6 @@ class ProcessIT {
     }
 
     @Test
-    @Tag("thorough")
     void aTerminatedNodeAnswersWhatItWasAskedAndIsBackAtOnce() throws Exception {
         int leader = cluster.leader();
         try (WriteLoad load = new WriteLoad(t)) {

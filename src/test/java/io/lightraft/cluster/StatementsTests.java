@@ -22,6 +22,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -127,6 +128,7 @@ class StatementsTests {
     }
 
     @Test
+    @Tag("thorough")
     void valuesOfAllKindsAndOfAMegabyteStayAsTheyAre() throws Exception {
         cluster.http(0).run("CREATE TABLE v(id INTEGER PRIMARY KEY, x)");
         String text = "ä€😀x".repeat(MIB / 10);
@@ -276,6 +278,7 @@ class StatementsTests {
     }
 
     @Test
+    @Tag("thorough")
     void aNodesFileIsMadeSmallWhileTheOthersGoOn() throws Exception {
         cluster.http(0).run("CREATE TABLE big(x)", "CREATE INDEX bigi ON big(date(x, 'unixepoch'))");
         for (int i = 0; i < 4; i++) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
@@ -382,6 +383,7 @@ class TransactionTests {
     }
 
     @Test
+    @Tag("thorough")
     void transfersOverAllNodesNeverChangeTheTotalThoughLeadersStop() throws Exception {
         long seed = System.nanoTime();
         var threads = Executors.newFixedThreadPool(3);

@@ -16,13 +16,15 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class CompatibilityTests {
 
+    private static final boolean THOROUGH = Boolean.getBoolean("thorough");
+
     @TempDir
     static Path directory;
 
     private static Comparison comparison;
 
     static Stream<Case> piped() {
-        return wanted(0, Stream.concat(Case.in("nc"), Stream.of(LongInputs.dump())));
+        return wanted(0, Stream.concat(Case.in("nc"), THOROUGH ? Stream.of(LongInputs.dump()) : Stream.of()));
     }
 
     static Stream<Case> posted() {
@@ -36,15 +38,17 @@ class CompatibilityTests {
     }
 
     /**
-     * @param part of the inputs that go this way in a quick build, where half of them go one way only
+     * Returns the inputs that go one way. The quick build sends a quarter of the common ones each way, and no long ones.
+     *
+     * @param part which quarter
      * @param own inputs that go no other way
      */
     private static Stream<Case> wanted(int part, Stream<Case> own) {
         String named = System.getProperty("compatibility.case", "");
-        boolean thorough = Boolean.getBoolean("thorough");
-        Stream<Case> all = Stream.of(Case.in("both"), LongInputs.statements(), Case.realDatabases())
-                .flatMap(cases -> cases)
-                .filter(input -> thorough || Math.floorMod(input.name().hashCode(), 4) == part);
+        Stream<Case> all = THOROUGH
+                ? Stream.of(Case.in("both"), LongInputs.statements(), Case.realDatabases())
+                        .flatMap(cases -> cases)
+                : Case.in("both").filter(input -> Math.floorMod(input.name().hashCode(), 4) == part);
         return Stream.concat(all, own).filter(input -> input.name().contains(named));
     }
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -221,6 +222,7 @@ class JdbcTests {
     }
 
     @Test
+    @Tag("thorough")
     void aVeryLargeBatchIsStillDoneWholeOrNotAtAll() throws Exception {
         try (PreparedStatement batch = connection.prepareStatement("INSERT INTO t(v) VALUES(?)")) {
             for (boolean fails : new boolean[] {true, false}) {

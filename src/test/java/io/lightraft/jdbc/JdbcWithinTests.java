@@ -7,9 +7,11 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same where the node is in the program's own process. */
+@Tag("thorough")
 class JdbcWithinTests extends JdbcTests {
 
     private static EmbeddedNode within;

@@ -15,6 +15,7 @@ import io.lightraft.linearizability.RegisterModel.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Small histories of which the verdict is plain to see. Times are whole numbers; intervals that touch overlap. */
@@ -204,6 +205,7 @@ class HandWrittenHistoriesTests {
     }
 
     @Test
+    @Tag("thorough")
     void manyLostWritesDoNotHideAStaleRead() {
         List<Operation<RegisterModel.Input<Integer>, RegisterModel.Output<Integer>>> history = new ArrayList<>();
         for (int i = 0; i < 100; i++) {

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +28,7 @@ class ReplicaTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int WRITERS = 8;
-    private static final int WRITES_OF_EACH = Boolean.getBoolean("thorough") ? 2500 : 800;
+    private static final int WRITES_OF_EACH = 2500;
     private static final int PIPELINED = 32;
 
     @TempDir
@@ -39,6 +40,7 @@ class ReplicaTests {
     private final AtomicInteger answered = new AtomicInteger();
 
     @Test
+    @Tag("thorough")
     void eachAcknowledgedWriteIsAppliedOnceOnAllNodesThoughTheLeaderIsClosedAndReopened() throws Exception {
         try (ThreadedCluster cluster = new ThreadedCluster(3, directory, DurableLogOptions.DEFAULTS)) {
             cluster.leader();

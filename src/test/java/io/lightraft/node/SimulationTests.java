@@ -31,7 +31,7 @@ class SimulationTests {
 
     @Test
     void theSameSeedGivesTheSameTrace() {
-        for (long seed = 1; seed <= 20; seed++) {
+        for (long seed : Seeds.upTo(100)) {
             assertThat(Simulation.episode(seed).digest())
                     .isEqualTo(Simulation.episode(seed).digest());
         }

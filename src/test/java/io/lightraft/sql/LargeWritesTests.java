@@ -19,10 +19,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What takes more work than an entry may is run first as a transaction; what is longer goes through the log in parts. */
+@Tag("thorough")
 class LargeWritesTests {
 
     private static final ClusterLimits SMALL =

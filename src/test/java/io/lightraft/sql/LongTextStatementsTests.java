@@ -50,6 +50,7 @@ class LongTextStatementsTests {
     }
 
     @Test
+    @Tag("thorough")
     void aLongNeedleIsLookedForInALongText() throws IOException {
         assertThat(run("UPDATE doc SET n = 1 WHERE body LIKE ?", "%" + NEEDLE + "%"))
                 .isEqualTo("changed 0 3");

@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class ReaderPoolTests {
     }
 
     @Test
+    @Tag("thorough")
     void handsOnRowsOneByOneHoweverManyThereAre() throws IOException {
         long[] most = new long[1];
         Counter counter = new Counter() {
@@ -262,6 +264,7 @@ class ReaderPoolTests {
     }
 
     @Test
+    @Tag("thorough")
     void letTheWriteAheadLogStartOverThoughOneOfThemIsAlwaysReading() throws Exception {
         AtomicBoolean stop = new AtomicBoolean();
         String slow = "WITH RECURSIVE x(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM x LIMIT 10000)"

@@ -13,7 +13,7 @@ final class ArchiveCommand {
 
     interface Work {
 
-        /** @return the exit code */
+        /** Does the work, and returns the exit code. */
         int run() throws IOException;
     }
 

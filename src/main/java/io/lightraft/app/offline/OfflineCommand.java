@@ -18,7 +18,7 @@ record OfflineCommand(String name, String failure, PrintStream errors) {
 
     interface Work {
 
-        /** @return the exit code */
+        /** Does the work, and returns the exit code. */
         int on(OfflineNode node) throws IOException, InterruptedException;
     }
 

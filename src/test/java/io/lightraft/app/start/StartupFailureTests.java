@@ -19,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.BeanCreationException;
 
@@ -78,6 +79,7 @@ class StartupFailureTests {
     }
 
     @Test
+    @Tag("thorough")
     void aPortThatIsTakenWhileTheNodeStartsIsNoDefect() throws IOException {
         ClusterConfig cluster = TestCluster.of(1);
         NodeConfig node = cluster.nodes().get(0);

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LoginTests {
@@ -201,6 +202,7 @@ class LoginTests {
     }
 
     @Test
+    @Tag("thorough")
     void anUnknownNameTakesAsLongAsAWrongPassword() {
         users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
         users.save("app", UserRole.READ, null, TIMEOUT);

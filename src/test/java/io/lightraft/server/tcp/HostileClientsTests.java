@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -186,6 +187,7 @@ class HostileClientsTests extends ListenerTestSupport {
     /** As less does, or a program that has something else to do. */
     @ParameterizedTest
     @CsvSource({"false, true", "true, false"})
+    @Tag("thorough")
     void aClientThatReadsItsAnswersLaterSeesNothingOfIt(boolean encrypted, boolean endsInput) throws Exception {
         Tls tls = Tls.of(new Authority().issue(directory.resolve("tls"), UnaryOperator.identity()));
         SSLSocketFactory sockets = encrypted ? tls.context().getSocketFactory() : null;
@@ -256,6 +258,7 @@ class HostileClientsTests extends ListenerTestSupport {
     }
 
     @Test
+    @Tag("thorough")
     void aHundredThousandRowsPassThroughWithoutBeingHeld() throws IOException {
         long rows = 100_000;
         AtomicLong mostUsed = new AtomicLong();

@@ -11,11 +11,13 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConnection;
 
 /** The cluster's time zone is UTC, whatever the variable TZ of a node says. */
+@Tag("thorough")
 class ProcessZoneTests {
 
     private static final List<String> CALLS = List.of(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ class OrdinaryStatementsTests {
 
     /** It is for what is stored from then on. */
     @Test
+    @Tag("thorough")
     void aLimitBelowWhatIsThereIsNoObstacle() throws Exception {
         nodes.run(
                 "CREATE VIEW long AS SELECT 1 /* " + "x".repeat(3_000_000) + " */",

@@ -47,6 +47,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -374,6 +375,7 @@ class SqliteStateMachineTests {
     }
 
     @Test
+    @Tag("thorough")
     void aFunctionWhoseResultWasTooLongWorksTheNextTime() {
         run("CREATE TABLE t(a)", "INSERT INTO t VALUES(replace(hex(zeroblob(6000000)), '0', 'a'))");
         for (int i = 0; i < 2; i++) {

@@ -1,0 +1,35 @@
+package io.lightraft.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The packaged jar has all that a node needs. {@link ProcessIT} runs whole clusters of it. */
+class PackagedJarIT {
+
+    @Test
+    void aNodeStartsAnswersOnItsPortsAndStops(@TempDir Path directory) throws Exception {
+        ClusterFiles files = new ClusterFiles(directory, 5_000);
+        NodeProcess node = NodeProcess.start(files, 1);
+        try {
+            node.awaitStarted();
+            try (NcClient nc = new NcClient(files.nc(1))) {
+                assertThat(nc.greeting).contains("Connected to node 1");
+            }
+            HttpSql http = new HttpSql(files.http(1));
+            await().atMost(LocalCluster.TIMEOUT)
+                    .until(() -> http.get("/actuator/raft").status() == 200);
+            assertThat(http.raft().get("nodeId").asInt()).isEqualTo(1);
+
+            node.signal("TERM");
+
+            assertThat(node.awaitExit()).isZero();
+            assertThat(node.errors()).isEmpty();
+        } finally {
+            node.kill();
+        }
+    }
+}
