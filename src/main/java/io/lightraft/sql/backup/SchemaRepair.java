@@ -5,6 +5,7 @@ import io.lightraft.sql.file.NodeFault;
 import io.lightraft.sql.file.SqliteConnections;
 import io.lightraft.sql.state.Rowids;
 import io.lightraft.sql.state.ShadowTables;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -12,7 +13,6 @@ import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -192,7 +192,7 @@ final class SchemaRepair {
     private void checkLargestRowid(String table, String sql) throws SQLException {
         List<Map<String, Object>> columns = jdbc.queryForList("SELECT name, type, pk FROM pragma_table_info(?)", table);
         String rowid = Rowids.name(connection, "main", table);
-        if (rowid == null || sql.toUpperCase(Locale.ROOT).contains("AUTOINCREMENT") || !has(table, rowid)) {
+        if (rowid == null || AsciiCase.contains(sql, "autoincrement") || !has(table, rowid)) {
             return;
         }
         boolean isKey = columns.stream()

@@ -8,6 +8,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.ClusterLimits;
 import io.lightraft.sql.file.SqliteConnections;
 import io.lightraft.sql.function.DeterministicFunctions;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.QuerySize;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlHead;
@@ -20,7 +21,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
@@ -98,8 +98,7 @@ final class ScriptedDatabase {
             SqlText text = script.parse(sql);
             if (text.kind() != Kind.NOTHING) {
                 checkSize(text, script.line());
-                mayRollBack |= text.head().changesSchema()
-                        && sql.toLowerCase(Locale.ROOT).contains("rollback");
+                mayRollBack |= text.head().changesSchema() && AsciiCase.contains(sql, "rollback");
                 runUnlessOfNoSequence(text, script.line());
                 if (text.kind() == Kind.WRITE && text.head().isSchemaTable()) {
                     SqliteConnections.execute(

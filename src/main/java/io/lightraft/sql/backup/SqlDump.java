@@ -8,6 +8,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.file.SqliteConnections;
 import io.lightraft.sql.file.ViewColumns;
 import io.lightraft.sql.state.Rowids;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.StatementScanner;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -111,7 +111,7 @@ final class SqlDump {
     }
 
     private void table(String name, String sql) throws SQLException, IOException {
-        if (sql.toUpperCase(Locale.ROOT).startsWith("CREATE VIRTUAL TABLE")) {
+        if (AsciiCase.lower(sql).startsWith("create virtual table")) {
             // Insert the definition directly: CREATE would also make the shadow tables, which follow with their rows.
             if (!writesSchema) {
                 line("PRAGMA writable_schema=ON;");

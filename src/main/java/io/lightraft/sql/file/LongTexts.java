@@ -3,6 +3,7 @@ package io.lightraft.sql.file;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.function.LongTextFunctions;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
@@ -140,7 +141,7 @@ public final class LongTexts {
 
     private static int ofDefinitions(String sql, Map<String, Integer> known) {
         int callLimit = 0;
-        String text = sql.toLowerCase(Locale.ROOT);
+        String text = AsciiCase.lower(sql);
         boolean all = CHECKS_ALL.stream().anyMatch(text::contains);
         for (Map.Entry<String, Integer> definition : known.entrySet()) {
             if (all || text.contains(definition.getKey())) {
@@ -208,7 +209,7 @@ public final class LongTexts {
                 ResultSet row = select.executeQuery()) {
             while (row.next()) {
                 String name = FROM_A_QUOTE_ON
-                        .matcher(row.getString(1).toLowerCase(Locale.ROOT))
+                        .matcher(AsciiCase.lower(row.getString(1)))
                         .replaceFirst("");
                 int callLimit = callLimit(row.getString(2));
                 if (callLimit > 0) {

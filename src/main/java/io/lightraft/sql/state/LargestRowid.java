@@ -5,6 +5,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.file.SqliteConnections;
 import io.lightraft.sql.file.SqliteConnections.Instruction;
 import io.lightraft.sql.file.WriteConnection;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -83,6 +84,8 @@ final class LargestRowid {
     private boolean everFound;
     /** Whether the current statement may update rows of its table, and the table lacked the largest rowid before. */
     private boolean mayGainIt;
+    /** Whether the current statement may fail and keep its rows, and its table had the largest rowid before. */
+    private boolean hadIt;
 
     /**
      * Creates the check for a writer.
@@ -113,6 +116,7 @@ final class LargestRowid {
     void before(SqlHead head, Statement statement) throws SQLException {
         String table = head.table();
         mayGainIt = table != null && head.countsRows() && mayUpdate(head, statement.sql()) && !isIn(table);
+        hadIt = table != null && mayKeepRowsOnFailure(head, statement) && isIn(table);
     }
 
     /** Checks a statement that has just run. Returns an error message if it wrote the largest rowid, or else null. */
@@ -136,13 +140,14 @@ final class LargestRowid {
     @Nullable
     String complaintOfFailed(SqlHead head, Statement statement) throws SQLException {
         String table = head.table();
-        if (!thorough
-                || table == null
-                || !head.countsRows()
-                || !(mentions(statement.sql(), "fail") || schemaMentions("fail"))) {
+        if (table == null || !mayKeepRowsOnFailure(head, statement)) {
             return null;
         }
-        return isIn(table) ? complaint(table) : complaintOfOthers(table, head, statement);
+        return !hadIt && isIn(table) ? complaint(table) : complaintOfOthers(table, head, statement);
+    }
+
+    private boolean mayKeepRowsOnFailure(SqlHead head, Statement statement) throws SQLException {
+        return thorough && head.countsRows() && (AsciiCase.contains(statement.sql(), "fail") || schemaMentions("fail"));
     }
 
     private @Nullable String complaintOfOthers(String table, SqlHead head, Statement statement) throws SQLException {
@@ -166,12 +171,7 @@ final class LargestRowid {
     }
 
     private static boolean mayUpdate(SqlHead head, String sql) {
-        return head.verb().equals("UPDATE") || mentions(sql, "conflict");
-    }
-
-    /** Whether a lower-case word appears anywhere in a text, in any case, even inside a string or another word. */
-    private static boolean mentions(String sql, String word) {
-        return sql.toLowerCase(Locale.ROOT).contains(word);
+        return head.verb().equals("UPDATE") || AsciiCase.contains(sql, "conflict");
     }
 
     private boolean schemaMentions(String word) throws SQLException {
@@ -190,7 +190,7 @@ final class LargestRowid {
         // steps.
         boolean onlyInserts = head.verb().equals("INSERT")
                 && !mayUpdate(head, sql)
-                && !mentions(sql, "replace")
+                && !AsciiCase.contains(sql, "replace")
                 && !schemaMentions("conflict");
         return onlyInserts && !ofTriggers().containsKey(name)
                 ? Set.of()
@@ -292,7 +292,7 @@ final class LargestRowid {
                 return true;
             }
         }
-        return isVirtual(table) && !statement.sql().toLowerCase(Locale.ROOT).contains("rowid");
+        return isVirtual(table) && !AsciiCase.contains(statement.sql(), "rowid");
     }
 
     /** Whether no value after VALUES can be NULL: there are only literals and non-null parameters. */
@@ -347,8 +347,7 @@ final class LargestRowid {
 
     private boolean isInByOlderRules(String table) throws SQLException {
         return finds(probe(Token.quoted(table), "rowid"))
-                && definitions("main", table).stream()
-                        .noneMatch(sql -> sql.toUpperCase(Locale.ROOT).contains(" AUTOINCREMENT"));
+                && definitions("main", table).stream().noneMatch(sql -> AsciiCase.contains(sql, " autoincrement"));
     }
 
     /** Returns the queries that look for the largest rowid. A temporary table may have the name of a lasting one. */

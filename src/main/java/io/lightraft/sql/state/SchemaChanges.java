@@ -5,6 +5,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.LikeInSchema;
 import io.lightraft.sql.file.SqliteConnections;
 import io.lightraft.sql.file.WriteConnection;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -83,7 +84,7 @@ final class SchemaChanges {
      * case_sensitive_like. Returns null if the statement may run.
      */
     StatementResult.@Nullable Failed complaintOfLike(String sql, SqlHead head) throws SQLException {
-        if (!head.verb().equals("CREATE") || !sql.toLowerCase(Locale.ROOT).contains("like")) {
+        if (!head.verb().equals("CREATE") || !AsciiCase.contains(sql, "like")) {
             return null;
         }
         List<String> on = List.copyOf(WrittenTables.of(sql));

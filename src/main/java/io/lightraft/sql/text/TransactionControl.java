@@ -46,8 +46,6 @@ public record TransactionControl(Kind kind, String text) {
 
     private static final Pattern FIRST_WORDS = Pattern.compile("BEGIN|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE");
 
-    private static final Pattern CAPITALS = Pattern.compile("[A-Z]+");
-
     public static TransactionControl parse(String sql) {
         Token first = new SqlLexer(sql).next();
         if (first == null || !FIRST_WORDS.matcher(upperCase(first)).matches()) {
@@ -80,7 +78,7 @@ public record TransactionControl(Kind kind, String text) {
 
     /** Returns the savepoint's name with ASCII letters in lower case, since SQLite ignores their case. */
     public String savepoint() {
-        return CAPITALS.matcher(text).replaceAll(some -> some.group().toLowerCase(Locale.ROOT));
+        return AsciiCase.lower(text);
     }
 
     /** Whether the statement begins a transaction if none is open. */

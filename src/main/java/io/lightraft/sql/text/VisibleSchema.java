@@ -1,7 +1,6 @@
 package io.lightraft.sql.text;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -99,7 +98,7 @@ final class VisibleSchema {
         Set<String> tables = new TreeSet<>();
         for (int i = tokens.size() - 1; i > first; i--) { // backwards, so that earlier offsets stay valid
             Token token = tokens.get(i);
-            String name = mayBeTable(token, tokens.get(i - 1)) ? token.text().toLowerCase(Locale.ROOT) : "";
+            String name = mayBeTable(token, tokens.get(i - 1)) ? AsciiCase.lower(token.text()) : "";
             boolean isCall = i + 1 < tokens.size() && tokens.get(i + 1).isOther('(');
             if (QUERIES.containsKey(name) && !isCall) {
                 tables.add(name);

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -192,5 +194,21 @@ class OrdinaryStatementsTests {
         assertThat(nodes.run(
                         "INSERT INTO k VALUES(5, 1)", "UPDATE k SET id = 7 WHERE id > 7", "INSERT INTO k(v) VALUES(1)"))
                 .containsExactly(new Changed(1, 5), new Changed(1, 5), new Changed(1, 8));
+    }
+
+    @Test
+    void aViolatedConstraintIsNotBlamedOnALargestRowidThatWasThereBefore() throws Exception {
+        nodes.edit("INSERT INTO k VALUES(9223372036854775807, 1)");
+        assertThat(nodes.run("INSERT INTO k VALUES(1, 'failed')").get(0))
+                .isInstanceOfSatisfying(
+                        Failed.class, failed -> assertThat(failed.message()).contains("UNIQUE"));
+    }
+
+    /** Java's own change of case copies the whole text for each letter that becomes two. */
+    @ParameterizedTest
+    @ValueSource(strings = {"INSERT INTO t VALUES(1, '%s')", "CREATE TABLE n(a DEFAULT '%s')"})
+    @Timeout(value = 20, threadMode = ThreadMode.SEPARATE_THREAD)
+    void aLongTurkishTextHoldsUpNoNode(String statement) throws Exception {
+        assertThat(nodes.run(statement.formatted("İ".repeat(450_000))).get(0)).isInstanceOf(Changed.class);
     }
 }
