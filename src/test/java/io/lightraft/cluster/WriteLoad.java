@@ -27,9 +27,6 @@ final class WriteLoad implements AutoCloseable {
 
     private static final long PAUSE_AFTER_FAILURE_NANOS = 20_000_000;
 
-    /** In a quick build they leave the processors to nodes that start. */
-    private static final long PAUSE_NANOS = Boolean.getBoolean("thorough") ? 0 : 20_000_000;
-
     private final String table;
     private final AtomicLong nextId = new AtomicLong();
     private final AtomicLong doneCount = new AtomicLong();
@@ -104,7 +101,6 @@ final class WriteLoad implements AutoCloseable {
                 outcomes.put(id, outcome);
                 if (outcome == Outcome.DONE) {
                     doneCount.incrementAndGet();
-                    LockSupport.parkNanos(PAUSE_NANOS);
                 } else {
                     LockSupport.parkNanos(PAUSE_AFTER_FAILURE_NANOS);
                 }

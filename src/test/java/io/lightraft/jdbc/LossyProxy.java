@@ -37,6 +37,10 @@ final class LossyProxy implements Closeable {
         run(() -> {
             while (true) {
                 Socket client = server.accept();
+                if (server.isClosed()) { // an accept that was waiting may still get one
+                    client.close();
+                    return;
+                }
                 run(() -> pass(client));
             }
         });

@@ -37,8 +37,8 @@ class PoisonSimulationTests {
     void findsANodeThatDoesNotWaitForAllOthers() {
         MutantLoader mutant = MutantLoader.of(
                 "node/poison/PoisonEntry.java",
-                "} else if (isGivenUp() && silent().isEmpty()) {",
-                "} else if (isGivenUp() && silent().size() <= 1) {");
+                "} else if (isGivenUp() && membersNotGivenUp().isEmpty()) {",
+                "} else if (isGivenUp() && membersNotGivenUp().size() <= 1) {");
         assertThat(LongStream.rangeClosed(1, 1000).anyMatch(seed -> isCaught(mutant, seed)))
                 .isTrue();
     }
