@@ -42,9 +42,8 @@ public final class CommandCodec {
     /** The pseudo-statement that stands for {@link Command.HashContent} in format 1. No client can use this name. */
     private static final String HASH_CONTENT = "_lightraft_hash_content";
 
-    /** The first of the kinds of command. From format 2 on, the kind is the second byte. */
+    // The kinds of command. From format 2 on, the kind is the second byte.
     private static final byte WRITE = 0;
-
     private static final byte TRANSACTION = 1;
     private static final byte PART = 2;
     private static final byte ASSEMBLED = 3;
@@ -52,6 +51,7 @@ public final class CommandCodec {
     private static final byte RAISE_RULES = 5;
     private static final byte LOAD = 6;
     private static final byte REGISTER = 7;
+
     /** The format version of the other commands that format 1 can't express. */
     private static final int FORMAT_2 = 2;
 
