@@ -41,7 +41,7 @@
     <!-- The quick build ends before the second compiler of the JVM pays: a quarter less work. -->
     <test.jvmArguments>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</test.jvmArguments>
     <!-- So many classes of tests run at a time, in a process each: most wait for time-outs and disks half of their time. -->
-    <test.forks>3</test.forks>
+    <test.forks>4</test.forks>
     <!-- The quick build checks the format of what differs from this commit; all files take half a minute. -->
     <format.since>HEAD</format.since>
     <dist>${project.build.directory}/lightraft</dist>
@@ -341,19 +341,21 @@
           </dependency>
         </dependencies>
         <executions>
-          <!-- Error Prone finds mistakes that compile, and NullAway what @NullMarked packages promise and don't keep. After
-               the tests, as it takes half a minute. By itself: mvnw compile antrun:run@lint. The profile "thorough" lints the
-               tests too, without NullAway: a null there fails its test. -->
+          <!-- Error Prone finds mistakes that compile, and NullAway what @NullMarked packages promise and don't keep. All
+               files take minutes, so the quick build lints those that have changed since the checkout: that are newer than
+               mvnw. Tests go without NullAway: a null there fails its test. By itself: mvnw test-compile antrun:run@lint. -->
           <execution>
             <id>lint</id>
             <phase>verify</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <target xmlns:if="ant:if" xmlns:unless="ant:unless">
-                <uptodate property="linted" targetfile="${project.build.directory}/lint/passed">
-                  <srcfiles dir="src/main/java"/>
-                  <srcfiles dir="." includes="pom.xml"/>
-                </uptodate>
+              <target xmlns:if="ant:if">
+                <selector id="to-lint">
+                  <or>
+                    <depend targetdir="${basedir}" granularity="10000"><mergemapper to="mvnw"/></depend>
+                    <selector if="${thorough}"><filename name="**"/></selector>
+                  </or>
+                </selector>
                 <mkdir dir="${project.build.directory}/lint"/>
                 <loadresource property="error-prone">
                   <string value="-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR
@@ -378,6 +380,7 @@
                            destdir="${project.build.directory}/lint"
                            release="${java.version}" classpathref="@{classpath}" includeantruntime="false"
                            createMissingPackageInfoClass="false" encoding="UTF-8">
+                      <selector refid="to-lint"/>
                       <compilerarg line="-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
                                          -J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
                                          -J--add-exports=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED
@@ -390,7 +393,7 @@
                                          -J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
                                          -J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
                                          -J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED
-                                         -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC"/>
+                                         -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-Xms768m"/>
                       <!-- Writes no classes. -->
                       <compilerarg line="-proc:none -XDcompilePolicy=simple --should-stop=ifError=FLOW --should-stop=ifNoError=FLOW"/>
                       <compilerarg value="-Werror"/>
@@ -400,14 +403,14 @@
                     </javac>
                   </sequential>
                 </macrodef>
-                <parallel unless:set="linted" failonany="true">
+                <parallel failonany="true">
                   <lint includes="${half}"/>
                   <lint excludes="${half}"/>
                 </parallel>
-                <touch file="${project.build.directory}/lint/passed"/>
                 <property name="for-tests" value=" -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF
                     -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:StringConcatToTextBlock:OFF"/>
-                <parallel if:true="${thorough}" failonany="true">
+                <available property="tests-compiled" file="${project.build.testOutputDirectory}"/>
+                <parallel if:set="tests-compiled" failonany="true">
                   <lint source="test" classpath="maven.test.classpath" options="${for-tests}" includes="${half}"/>
                   <lint source="test" classpath="maven.test.classpath" options="${for-tests}" excludes="${half}"/>
                 </parallel>

@@ -90,6 +90,8 @@ public final class RequestLog {
     private final SlowStatements slowStatements = new SlowStatements();
 
     /**
+     * Creates an empty log.
+     *
      * @param slow the duration from which a request is logged as slow; zero to log none
      */
     public RequestLog(Duration slow) {

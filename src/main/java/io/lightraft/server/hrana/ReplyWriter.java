@@ -12,6 +12,8 @@ interface ReplyWriter {
     interface Kind {
 
         /**
+         * Creates the writer of one reply.
+         *
          * @param nextBaton the baton for the stream's next request; null if the client should consider it closed
          */
         ReplyWriter to(
