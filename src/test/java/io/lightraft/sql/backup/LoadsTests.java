@@ -64,7 +64,8 @@ class LoadsTests {
         sql.close();
         node.close();
         assertThat(directory.resolve("received")).as("what is left behind").isEmptyDirectory();
-        assertThat(Files.list(node.machine.file().getParent())).containsExactly(node.machine.file());
+        assertThat(node.machine.file().getParent().toFile().listFiles())
+                .containsExactly(node.machine.file().toFile());
         Path later = directory.resolve("later.sqlite");
         try (SqliteStateMachine other = SqliteStateMachine.open(later, ClusterLimits.DEFAULT)) {
             other.apply(node.committed);
