@@ -9,7 +9,7 @@ import io.lightraft.storage.DurableLog;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Nodes that have the beginning of their cluster on their disks, for tests that are not about how it got there. */
+/** Gives nodes the disk state of a cluster that is already bootstrapped, for tests that are not about bootstrap. */
 final class Begun {
 
     static final HardState HARD_STATE = new HardState(ClusterBootstrap.FIRST_TERM, 0, ClusterBootstrap.FIRST_INDEX);
@@ -25,7 +25,7 @@ final class Begun {
         return new StateMachine.AppliedPosition(ClusterBootstrap.FIRST_INDEX, ClusterBootstrap.FIRST_TERM, members);
     }
 
-    /** Leaves a log alone that has something. */
+    /** Writes the bootstrap state to the log, unless the log already has entries. */
     static DurableLog log(DurableLog log) {
         if (log.lastIndex() == 0) {
             log.append(HARD_STATE, List.of());

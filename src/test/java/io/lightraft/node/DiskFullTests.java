@@ -29,7 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A node without room refuses what it could not keep, and goes on by itself when there is room. */
+/** A node with a full disk refuses writes that it could not store, and recovers by itself once there is space. */
 class DiskFullTests {
 
     private static final int TIMEOUT_TICKS = 3 * SimulatedCluster.ELECTION_TIMEOUT_TICKS;

@@ -7,7 +7,7 @@ import io.lightraft.node.api.NodeRole;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A disk that hangs instead of failing: its node must not keep an office whose work it can't do. */
+/** A disk may hang instead of failing. Its node can't do a leader's work then, and must not stay the leader. */
 class DiskStallTests {
 
     private static final int TIMEOUT = 3 * SimulatedCluster.ELECTION_TIMEOUT_TICKS;

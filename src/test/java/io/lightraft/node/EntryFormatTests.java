@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What stands in the entries of the log before a command, in changes of the members, and in the snapshots' marker. */
+/** The stored formats of a command's header in a log entry, of membership changes, and of the snapshot marker. */
 class EntryFormatTests {
 
     private static final EntryHeader HEADER =

@@ -18,7 +18,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whoever posts an event hears of it: it is run, or refused, whenever the loop ends. */
+/** Every posted event is either run or refused, no matter when the loop ends. */
 class EventLoopTests {
 
     private final EventLoop loop = new EventLoop(10, () -> "stopped");

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole replica, whose leader is the test. */
+/** Tests a whole replica as a follower. The test plays its leader. */
 class FollowerReplicaTests {
 
     private static final ConfState THREE = ConfState.ofVoters(List.of(1L, 2L, 3L));
@@ -122,7 +122,7 @@ class FollowerReplicaTests {
         return replica;
     }
 
-    // Who has it make a copy for the backup waits for that index.
+    // The code that asks a node for a backup copy waits for the node's applied index.
     @Test
     void anInstalledSnapshotIsHowFarItHasApplied() throws Exception {
         try (Replica<Long> replica = start()) {
@@ -132,7 +132,7 @@ class FollowerReplicaTests {
         }
     }
 
-    /** Between the two ends of a stop, the backup may take its time. */
+    /** A node stops in two phases, and the backup may take a long time between them. */
     @Test
     void aChangeOfTheMembersThatIsReachedWhileItStopsIsNoFailure() throws Exception {
         try (Replica<Long> replica = start()) {

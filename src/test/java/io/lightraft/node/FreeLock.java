@@ -4,7 +4,7 @@ import io.lightraft.node.api.WriteLock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The right to write where nobody else wants it. */
+/** A write lock that nobody else competes for. */
 public final class FreeLock<R> implements WriteLock<R> {
 
     private final Function<byte[], CompletableFuture<R>> log;

@@ -15,7 +15,7 @@ class HealingTests {
 
     private static final int TIMEOUT = 3 * SimulatedCluster.ELECTION_TIMEOUT_TICKS;
 
-    // The file of a snapshot can be put in the place of the state only once.
+    // A snapshot's file can replace the state only once.
     @Test
     void aSnapshotThatReplacesTheLogAsWellIsInstalledByTheCoreAlone() {
         SimulatedCluster cluster = new SimulatedCluster(3, 1);
@@ -39,7 +39,7 @@ class HealingTests {
         assertThat(wrong.status().ready()).isTrue();
     }
 
-    // Else the older state would take the place of the newer one, and the next entry would not fit.
+    // Otherwise the older state would replace the newer one, and the next entry would not fit.
     @Test
     void aSnapshotOfTheLeaderWaitsUntilACopyIsInItsPlace() {
         SimulatedCluster cluster = new SimulatedCluster(3, 1);
@@ -57,7 +57,7 @@ class HealingTests {
                 leader.member.raftId(), wrong.member.raftId(), before.term(), new Snapshot(copy, new byte[0]));
         wrong.core.frames.received(leader.member.raftId(), new Frame.Raft(message));
         cluster.run(1);
-        assertThat(wrong.copies).containsExactly(copy); // which takes its time
+        assertThat(wrong.copies).containsExactly(copy); // still being installed
 
         cluster.isolate(wrong.member.raftId());
         for (int i = 0; i < 20; i++) {

@@ -21,7 +21,7 @@ public final class Installation {
 
     private Installation() {}
 
-    /** Takes a snapshot in and installs it. */
+    /** Receives a snapshot and installs it. */
     public static void run(
             Path snapshots, Path copy, SnapshotMetadata metadata, SqliteStateMachine state, DurableLog log)
             throws IOException, InterruptedException {
@@ -33,7 +33,7 @@ public final class Installation {
         SnapshotInstaller.offline(files, log, state, state).install(message.snapshot());
     }
 
-    /** Finishes or undoes it. */
+    /** Finishes or undoes an interrupted installation. */
     public static StateMachine.AppliedPosition recover(Path snapshots, SqliteStateMachine state, DurableLog log)
             throws IOException {
         SnapshotFiles files = SnapshotFiles.open(snapshots);

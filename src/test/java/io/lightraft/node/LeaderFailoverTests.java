@@ -43,7 +43,7 @@ class LeaderFailoverTests {
                 .allSatisfy(node -> assertThat(node.status().term()).isEqualTo(term + 1));
     }
 
-    /** Whoever asks it for its state, as a load balancer does, would send it clients for ever. */
+    /** Otherwise a load balancer that checks the learner's status would send it clients for ever. */
     @Test
     void aLearnerThatIsCutOffKnowsNoLeaderAnyMore() {
         SimulatedCluster cluster = new SimulatedCluster(3, 1);
@@ -85,7 +85,10 @@ class LeaderFailoverTests {
         assertThat(campaigns(1, 6)).isEmpty();
     }
 
-    /** The ticks at which a follower campaigns after node 3, the leader of term 5, has died; turns take 5 ticks. */
+    /**
+     * Returns the ticks at which a follower campaigns after node 3, the leader of term 5, has died. Each follower's
+     * turn lasts 5 ticks.
+     */
     private static List<Integer> campaigns(long id, long termAfterwards) {
         List<String> reasons = new ArrayList<>();
         SimulatedLog log = new SimulatedLog();

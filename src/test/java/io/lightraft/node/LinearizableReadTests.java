@@ -36,7 +36,7 @@ class LinearizableReadTests {
         Node leader = cluster.leader();
         Node follower = cluster.follower();
         cluster.nodes.values().stream().filter(node -> node != follower).forEach(Node::crash);
-        // Back at the moment at which its leader is gone: it can't be told how far it has to come.
+        // The follower restarts just as its leader dies, so it can't learn how far it has to catch up.
         follower.crash();
         follower.start();
         follower.core.frames.received(

@@ -23,8 +23,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The whole project once more, with a bug in it: one source file is changed, compiled in memory, and loaded with all other
- * classes of the project by a loader of its own, so that nothing of it is seen outside.
+ * Loads a second copy of the project with a bug planted in it. One source file is changed and compiled in memory. This
+ * loader also loads all other classes of the project, so the bug is invisible outside it.
  */
 public final class MutantLoader extends ClassLoader {
 
@@ -45,7 +45,10 @@ public final class MutantLoader extends ClassLoader {
         }
     }
 
-    /** Writes the classes of a changed source file, for a process that has them before the project's own on its class path. */
+    /**
+     * Writes the classes of a changed source file to a directory. Another process can put that directory on its class
+     * path, ahead of the project's own classes.
+     */
     public static void write(Path directory, String source, String original, String replacement) throws IOException {
         for (Map.Entry<String, byte[]> changed :
                 compile(source, plant(source, original, replacement)).entrySet()) {
@@ -56,9 +59,10 @@ public final class MutantLoader extends ClassLoader {
     }
 
     /**
+     * Returns the text of a source file with a bug planted in it.
+     *
      * @param source the file, below the project's main sources
-     * @param original what is replaced; must be in it exactly once
-     * @return the text of the file with the bug in it
+     * @param original the text to replace; must occur in the file exactly once
      */
     static String plant(String source, String original, String replacement) {
         try {
@@ -75,12 +79,12 @@ public final class MutantLoader extends ClassLoader {
         }
     }
 
-    /** Runs an episode of the simulation with the bug; an {@link AssertionError} when it was caught. */
+    /** Runs an episode of the simulation with the bug. Throws an {@link AssertionError} if the bug is caught. */
     void episode(long seed) {
         episode("episode", seed);
     }
 
-    /** The same with commands that no node can apply. */
+    /** Like {@link #episode(long)}, but with commands that no node can apply. */
     void episodeWithPoison(long seed) {
         episode("episodeWithPoison", seed);
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A process that was stopped for a while (a long collection, SIGSTOP, a suspended machine) trusts nothing it knew. */
+/** After a pause (a long garbage collection, SIGSTOP, a suspended machine) a process trusts nothing it knew. */
 class PauseTests {
 
     private static final int PAUSE = 3 * SimulatedCluster.ELECTION_TIMEOUT_TICKS;
@@ -55,7 +55,7 @@ class PauseTests {
         follower.paused = true;
         follower.asleep = asleep;
         cluster.run(SimulatedCluster.HEARTBEAT_TICKS * 2);
-        // What waits for the follower now is of this moment; then it hears nothing more.
+        // The heartbeats queued for the follower date from this moment. No more reach it afterwards.
         cluster.cut(leader.member.raftId(), follower.member.raftId());
         CompletableFuture<String> write = leader.propose("new", 1000);
         cluster.run(PAUSE);

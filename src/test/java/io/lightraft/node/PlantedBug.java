@@ -1,6 +1,6 @@
 package io.lightraft.node;
 
-/** A bug that others have shipped, as a change of one place in a source file. */
+/** A bug that other projects have shipped, expressed as a change to one place in a source file. */
 enum PlantedBug {
     A_VOTE_IS_NOT_WRITTEN_TO_DISK(
             "node/StorageWorker.java",

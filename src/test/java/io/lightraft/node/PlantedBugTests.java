@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The simulation bites: each bug is caught by it within a number of seeds. */
+/** Shows that the simulation finds bugs: it must catch each planted bug within a given number of seeds. */
 class PlantedBugTests {
 
     @ParameterizedTest

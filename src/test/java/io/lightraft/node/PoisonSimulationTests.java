@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The episodes of {@link SimulationTests}, with commands in them that end every process that applies them, or some, or fail for
- * want of memory. What was acknowledged is still there, and the cluster goes on.
+ * Runs the episodes of {@link SimulationTests} with poison commands, which crash all or some of the processes that
+ * apply them, or run out of memory. Acknowledged writes must survive, and the cluster must keep working.
  */
 class PoisonSimulationTests {
 
@@ -31,7 +31,10 @@ class PoisonSimulationTests {
         }
     }
 
-    /** That a promise outlives the process, and is not given where power was lost, {@code EntryAttemptsTests} shows. */
+    /**
+     * {@code EntryAttemptsTests} covers the rest: a promise to give up an entry outlives the process, and a node that
+     * lost power makes no such promise.
+     */
     @Tag("thorough")
     @Test
     void findsANodeThatDoesNotWaitForAllOthers() {

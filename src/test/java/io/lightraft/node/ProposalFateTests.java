@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node answers to a write is what became of it, whatever happens to the cluster meanwhile. */
+/** A node's answer to a write matches the write's real fate, whatever happens to the cluster meanwhile. */
 class ProposalFateTests {
 
     private static final long LONG = 100_000;

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** A replica that ends, by itself or because it is told to, leaves nobody waiting. */
+/** A replica that stops, by itself or on request, leaves no caller waiting. */
 class ReplicaStopTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole replicas: threads, files and all. */
+/** Tests whole replicas, with their real threads and files. */
 class ReplicaTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -90,7 +90,7 @@ class ReplicaTests {
             for (CompletableFuture<Long> write : writes) {
                 write.get(20, TimeUnit.SECONDS);
             }
-            // And the leader starts with all of its log to be applied again, while somebody lags.
+            // The leader restarts too, and has to apply its whole log again while a follower lags.
             cluster.stop(cluster.leader());
             cluster.start(leader.index);
             cluster.start(behind.index);

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two releases, of which the newer one reads entries in a way that the older one doesn't know. */
+/** Tests an upgrade to a release that applies entries by rules the older release doesn't know. */
 class RulesUpgradeTests {
 
-    /** Longer than a leader takes to look. */
+    /** Longer than a leader takes to check whether newer rules can come into force. */
     private static final Duration A_WHILE = Duration.ofMillis(2500);
 
     @TempDir

@@ -37,8 +37,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicas without threads under a seeded scheduler: frames are lost, doubled and delayed, nodes crash and come back with
- * what was durable. A tick is a millisecond.
+ * Runs replicas without threads, under a seeded scheduler. Frames are lost, duplicated and delayed. Nodes crash and
+ * restart with only their durable data. A tick is a millisecond.
  */
 public final class SimulatedCluster {
 
@@ -52,7 +52,7 @@ public final class SimulatedCluster {
     public double duplicateRate;
     public int maxDelayTicks = 2;
 
-    /** A snapshot is made about as often. */
+    /** The average number of ticks until a snapshot is made. */
     public int snapshotTicks = 10;
 
     public long now;
@@ -72,7 +72,7 @@ public final class SimulatedCluster {
         nodes.values().forEach(Node::start);
     }
 
-    /** Nodes with empty disks, none of which is started. */
+    /** Creates a cluster whose nodes have empty disks and are not started. */
     public static SimulatedCluster blank(int size, long seed) {
         SimulatedCluster cluster = new SimulatedCluster(size, seed);
         cluster.nodes.values().forEach(node -> {
@@ -82,7 +82,7 @@ public final class SimulatedCluster {
         return cluster;
     }
 
-    /** One replica with what it has on disk; the state machine is the list of applied commands. */
+    /** One replica and its disk. The state machine is the list of applied commands. */
     public final class Node implements Effects {
         public final Member member;
         public final List<String> state = new ArrayList<>();
@@ -93,12 +93,12 @@ public final class SimulatedCluster {
         private final List<Message.StorageApply> applies = new ArrayList<>();
         ReplicaCore<String> core;
 
-        /** What the process measures time with. */
+        /** Returns the process's monotonic clock, which stands still while the machine sleeps. */
         long clock() {
             return now - sleptTicks;
         }
 
-        /** Ends a pause. The process notices the time before anything has reached it. */
+        /** Ends a pause. The process sees the new time before it receives any frame. */
         void goOn() {
             paused = false;
             core.now(clock());
@@ -111,44 +111,44 @@ public final class SimulatedCluster {
             return answer;
         }
 
-        /** Its connection to another node breaks. */
+        /** Breaks this node's connection to another node. */
         public void loses(Node other) {
             core.unreachable(other.member.raftId());
         }
 
-        /** The core's own figures. */
+        /** Describes the state of the Raft core. */
         public String describe() {
             return core.raft.toString();
         }
 
         public boolean up;
 
-        /** Its writes never come back, as of a disk that hangs. */
+        /** Whether the disk hangs, so that writes never complete. */
         public boolean diskHangs;
 
-        /** So long a write takes, together with all that had queued up when it began; 0 for no time to speak of. */
+        /** How many ticks a write takes. One write covers all that was queued when it began. 0 means no delay. */
         public int writeTicks;
 
         private long writtenAt;
         private int beingWritten;
 
-        /** Stopped as by SIGSTOP: what is sent to it waits. */
+        /** Whether the process is stopped, as by SIGSTOP. Frames sent to it wait. */
         public boolean paused;
 
-        /** Why it is in quarantine from its next start on; null when it is not. */
+        /** Why the node is in quarantine from its next start on, or null if it is not. */
         public @Nullable String quarantine;
 
-        /** Copies of the leader's state that were to replace its own, but not its log. */
+        /** The copies of the leader's state that were meant to replace this node's state, but not its log. */
         final List<SnapshotMetadata> copies = new ArrayList<>();
 
-        /** While it is paused its machine sleeps, so only the wall clock goes on. */
+        /** Whether the machine sleeps while the process is paused, so that only the wall clock advances. */
         public boolean asleep;
 
         private long sleptTicks;
 
         public long wallClockAheadMillis;
 
-        /** As the last command had it. */
+        /** The clock value in the header of the last applied command. */
         public long lastClockMillis;
 
         public int snapshotsSent;
@@ -160,7 +160,7 @@ public final class SimulatedCluster {
             this.applied = Begun.voters(members.size());
         }
 
-        /** All that was on its disk is gone. What the process sent is lost with its connections. */
+        /** Wipes the node's disk. Frames that the process sent are lost with its connections. */
         public void empty() {
             log = new SimulatedLog();
             state.clear();
@@ -169,7 +169,7 @@ public final class SimulatedCluster {
             flights.removeIf(flight -> flight.from == member.raftId());
         }
 
-        /** As if it could still be the voter that it was with its disk. */
+        /** Wipes the disk but writes the bootstrap state, so that the node acts as if it were still a voter. */
         public void pretendToBegin() {
             empty();
             flights.clear();
@@ -224,7 +224,7 @@ public final class SimulatedCluster {
             return core.status();
         }
 
-        /** The membership that its state holds. */
+        /** Returns the membership recorded in the node's state. */
         public ConfState confState() {
             return applied.confState();
         }
@@ -250,7 +250,9 @@ public final class SimulatedCluster {
             keptLogIndex = index;
         }
 
-        /** As a node does that keeps nothing for followers that lag, but what follows the newest snapshot. */
+        /**
+         * Compacts the log up to the newest snapshot, like a node that keeps no extra entries for lagging followers.
+         */
         public void compactLog() {
             log.compactTo(Math.min(snapshotIndex, keptLogIndex));
         }
@@ -311,7 +313,7 @@ public final class SimulatedCluster {
             }
         }
 
-        /** The entries that are still to be applied then stand before it. */
+        /** Installs a snapshot. Entries that still wait to be applied are dropped, because the snapshot covers them. */
         private void install(Snapshot snapshot) {
             SnapshotMetadata metadata = snapshot.metadata();
             applies.clear();

@@ -20,7 +20,7 @@ public final class SimulatedLog implements LogStorage {
     private long compactedTerm;
     private @Nullable Snapshot snapshot;
 
-    /** One that has the beginning of a cluster. */
+    /** Creates a log that already holds the bootstrap state of a cluster. */
     static SimulatedLog begun() {
         SimulatedLog log = new SimulatedLog();
         log.hardState = Begun.HARD_STATE;

@@ -22,8 +22,9 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /**
- * An episode in the life of a cluster, in one thread, decided by its seed alone: faults for a while, then peace, in which
- * all must come together again. A tick is a millisecond.
+ * Simulates one episode in the life of a cluster, in one thread. The seed alone decides what happens. Faults are
+ * injected for a while. Then comes "peace", a time without faults in which all nodes must converge. A tick is a
+ * millisecond.
  */
 public final class Simulation {
 
@@ -78,22 +79,22 @@ public final class Simulation {
     }
 
     /**
-     * What came of one.
+     * The result of an episode.
      *
-     * @param digest of all that happened: the same seed gives the same
+     * @param digest a hash of all that happened; the same seed gives the same digest
      */
     public record Report(String digest, SimulationTally tally) {}
 
     /**
-     * Runs one.
+     * Runs one episode.
      *
-     * @throws AssertionError when something happened that must not
+     * @throws AssertionError if something happened that must never happen
      */
     public static Report episode(long seed) {
         return play(seed, SimulationPoison.none());
     }
 
-    /** The same with commands that do harm. */
+    /** Runs one episode with poison commands, which nodes may fail to apply. */
     public static Report episodeWithPoison(long seed) {
         return play(seed, SimulationPoison.of(seed));
     }
@@ -161,7 +162,7 @@ public final class Simulation {
         return Objects.requireNonNull(nodes.get(id));
     }
 
-    /** Whoever takes itself for the leader, if there is one; a deposed one is where stale answers come from. */
+    /** Returns a node that believes it leads, or else any node. Deposed leaders count: they give the stale answers. */
     SimulationNode anyOffice() {
         SimulationNode node = anyNode();
         for (int i = 0; i < nodes.size(); i++) {
@@ -229,7 +230,7 @@ public final class Simulation {
         return rate > 0 && random.nextDouble() < rate;
     }
 
-    /** To whomever this node takes for the leader. */
+    /** Sends a message from this node to every other node that believes it is the leader. */
     private void say(SimulationNode node, LongFunction<Message> words) {
         for (SimulationNode other : nodes.values()) {
             if (other != node && other.isUp() && other.status().role() == NodeRole.LEADER) {
@@ -269,7 +270,7 @@ public final class Simulation {
         return nodes.values();
     }
 
-    /** Whoever is up gets a stream to this node, and it gets one to them. */
+    /** Connects streams, in both directions, between this node and every other running node. */
     void announce(long id) {
         SimulationNode self = nodes.get(id);
         for (SimulationNode other : nodes.values()) {
@@ -284,7 +285,7 @@ public final class Simulation {
         }
     }
 
-    /** Takes note of a node that is down, after taking it down if it is not. */
+    /** Records that a node is down. Crashes the node first if it is still up. */
     void crashed(SimulationNode node, boolean powerLoss) {
         if (node.isUp()) {
             node.crash(powerLoss);
@@ -342,7 +343,7 @@ public final class Simulation {
         return network.isHealed();
     }
 
-    /** Brings a snapshot over, all in one; false when it did not arrive, or the answer to it did not. */
+    /** Delivers a snapshot in one piece. Returns false if it was lost or refused, or if the answer was lost. */
     boolean carry(Message.InstallSnapshot message, SimulationState.Version content) {
         SimulationNode to = Objects.requireNonNull(nodes.get(message.to()));
         boolean lost = !isPeace() && random.nextInt(5) == 0;

@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
-/** Wishes for another membership, and a network that breaks along its changes. */
+/** Makes up membership changes, and partitions the network between the old and the new voters. */
 final class SimulationChanges {
 
     private final Simulation world;
     private final SplittableRandom random;
 
-    /** The index of the joint configuration along which the network was parted. */
+    /** The index of the joint configuration along which the network was partitioned. */
     private long parted;
 
     private long partedLeader;
@@ -30,7 +30,7 @@ final class SimulationChanges {
         this.random = world.random;
     }
 
-    /** What somebody may wish the membership to be. */
+    /** Returns a random membership change. */
     ConfChange anyChange() {
         if (world.plan.scene() == Scene.HALVES && random.nextInt(4) > 0) {
             return othersInstead();
@@ -55,7 +55,7 @@ final class SimulationChanges {
         return ConfChange.of(random.nextInt(3) == 0 ? Transition.JOINT_IMPLICIT : Transition.AUTO, changes);
     }
 
-    /** Whoever is not a voter becomes one, in the place of those who are. */
+    /** Returns a change that replaces the voters with all the other nodes. The leader may stay. */
     private ConfChange othersInstead() {
         SimulationNode leader = world.anyOffice();
         List<Long> voters = leader.state.applied().confState().voters();
@@ -68,7 +68,10 @@ final class SimulationChanges {
         return ConfChange.of(Transition.JOINT_IMPLICIT, changes);
     }
 
-    /** Entries are to be applied. A leader that learns that a joint configuration is committed is the first to know. */
+    /**
+     * Called when a node gets committed entries to apply. May partition the network when a joint configuration commits,
+     * which the leader is the first to know.
+     */
     void committed(SimulationNode node, List<Entry> entries) {
         if (world.isPeace() || world.plan.scene() != Scene.HALVES) {
             return;
@@ -117,7 +120,7 @@ final class SimulationChanges {
                 .collect(Collectors.toSet());
     }
 
-    /** Between those who stay or come and those who go. */
+    /** Partitions the network between the nodes that stay or join and the nodes that leave. */
     void divide(ConfChange change) {
         if (world.isPeace()) {
             return;

@@ -23,7 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** People at all nodes who write, compare and read, and go elsewhere with a write whose outcome they were not told. */
+/**
+ * Clients that write, compare-and-set and read at all nodes. If they aren't told the outcome of a write, they retry it
+ * at another node.
+ */
 final class SimulationClients {
 
     private static final List<String> KEYS = List.of("a", "b");
@@ -34,7 +37,7 @@ final class SimulationClients {
     private int nextValue;
     private int answers;
 
-    /** A write that is to be tried again. */
+    /** A write that waits to be retried. */
     private @Nullable Again again;
 
     private record Again(String key, int value) {}
@@ -148,7 +151,7 @@ final class SimulationClients {
         return new Value<>(value);
     }
 
-    /** At whoever takes itself for the leader. */
+    /** Runs a transaction on a node that believes it is the leader. */
     CompletableFuture<String> transaction(SimulationNode session, String key, int deadline) {
         SimulationNode leader = world.anyOffice();
         if (!leader.isUp() || leader.isPaused()) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Cuts an append into others that say the same: a leader may send any piece of its log. One that is less clever in
- * finding out what a follower lacks sends entries again that the follower has.
+ * Splits an append into several equivalent ones, since a leader may send any piece of its log. Also resends entries
+ * that the follower already has, as a leader would that tracks its followers less well.
  */
 final class SimulationFrames {
 
@@ -44,7 +44,7 @@ final class SimulationFrames {
         return frames;
     }
 
-    /** Some of what comes before, if this disk has it already. */
+    /** Resends some of the entries that precede the append, if the sender's disk already has them. */
     private void again(Message.AppendEntries append, int count, List<Frame> frames) {
         long high = append.prevLogIndex() + 1;
         long low = Math.max(log.firstIndex(), high - count);

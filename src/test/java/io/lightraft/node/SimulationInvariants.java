@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What must hold at every moment, seen from outside of all nodes (Raft, figure 3). Every check compares with all that
- * was seen before, so a violation shows at the first event that makes it one.
+ * Checks the invariants that must hold across all nodes at every moment (Raft, figure 3). Every check compares with all
+ * that was seen before, so a violation shows at the very event that causes it.
  */
 final class SimulationInvariants {
 
@@ -29,7 +29,7 @@ final class SimulationInvariants {
     private final Map<Place, Content> entries = new HashMap<>();
     private final Map<Long, Long> committedTerms = new HashMap<>();
 
-    /** A term in which, or before which, the entry at an index was committed. */
+    /** By index: the latest term in which the entry can have been committed. */
     private final Map<Long, Long> committedIn = new HashMap<>();
 
     private final Map<Long, Outcome> outcomes = new HashMap<>();
@@ -50,7 +50,7 @@ final class SimulationInvariants {
         }
     }
 
-    /** The last index of which it is known that it is committed. */
+    /** Returns the highest index that is known to be committed. */
     long committed() {
         return committed;
     }
@@ -61,7 +61,7 @@ final class SimulationInvariants {
         check(other == null || other == node, "two leaders in a term", term, other, node);
     }
 
-    /** Leader completeness: who leads has all that was committed in earlier terms. */
+    /** Leader completeness: a leader has all entries that were committed in earlier terms. */
     void hasAllCommitted(long node, long officeTerm, SimulationLogView log) {
         for (long index = Math.max(1, log.firstIndex()); index <= committed; index++) {
             Long term = committedTerms.get(index);
@@ -75,21 +75,21 @@ final class SimulationInvariants {
         }
     }
 
-    /** One vote in a term. */
+    /** A node votes for at most one candidate in a term. */
     void voted(long voter, long term, long candidate) {
         Long other = votes.putIfAbsent(new Ballot(voter, term), candidate);
         check(other == null || other == candidate, "two votes in a term", voter, term, other, candidate);
     }
 
     /**
-     * Its disk is gone, and its votes with it. It may give some a second time; that no second leader comes of it is what
-     * counts.
+     * Forgets the votes of a node that lost its disk. The node may vote again in the same term. All that matters is
+     * that no second leader results.
      */
     void forgetVotes(long voter) {
         votes.keySet().removeIf(ballot -> ballot.voter() == voter);
     }
 
-    /** Log matching: where two logs agree in an entry, they agree in all before it. */
+    /** Log matching: if two logs agree on an entry, they agree on all entries before it. */
     void holds(Entry entry, long prevTerm) {
         Content content = new Content(prevTerm, entry);
         Content other = entries.putIfAbsent(new Place(entry.term(), entry.index()), content);
@@ -100,7 +100,7 @@ final class SimulationInvariants {
                 other);
     }
 
-    /** What a node takes for committed is the same everywhere and for ever. */
+    /** Checks that an entry which one node considers committed is the same on all nodes, for ever. */
     void commits(long node, HardState state, SimulationLogView log, long before) {
         check(state.commit() >= before, "the commit index went back", node, before, state.commit());
         check(state.commit() <= log.lastIndex(), "committed behind the end of the log", node, state, log.lastIndex());
@@ -113,18 +113,18 @@ final class SimulationInvariants {
         committed = Math.max(committed, state.commit());
     }
 
-    /** A state knows its index, and with it the entry's term and the membership: the same ones on every node. */
+    /** Checks that states with the same applied index have the same term and membership on every node. */
     void stands(long node, StateMachine.AppliedPosition applied) {
         StateMachine.AppliedPosition other = standings.putIfAbsent(applied.index(), applied);
         check(other == null || other.equals(applied), "a state is a mixture", node, applied, other);
     }
 
-    /** Whether a node had it once, which may have lost it since. */
+    /** Whether any node ever applied this index, even if it has lost its state since. */
     boolean wasApplied(long index) {
         return outcomes.containsKey(index);
     }
 
-    /** State machine safety; and every proposal is applied at most once, in order, with the same result everywhere. */
+    /** State machine safety. Also, each proposal is applied at most once, in order, with one result everywhere. */
     void applied(long node, long before, CommittedEntry entry, String result) {
         check(entry.index() == before + 1, "entries are applied out of order", node, before, entry.index());
         Outcome outcome = new Outcome(entry.term(), result);

@@ -4,13 +4,13 @@ import io.lightraft.raft.api.Entry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The terms of a node's log, with what was handed to its disk. */
+/** The terms of the entries in a node's log, including entries that were only handed to its disk. */
 final class SimulationLogView {
 
     private long base;
     private final List<Long> terms = new ArrayList<>();
 
-    /** Begins at a compaction point. */
+    /** Creates a view that begins at a compaction point. */
     SimulationLogView(long base, long baseTerm) {
         this.base = base;
         terms.add(baseTerm);
@@ -28,7 +28,7 @@ final class SimulationLogView {
         return terms.get(terms.size() - 1);
     }
 
-    /** -1 where there is no entry. */
+    /** Returns the term of the entry at an index, or -1 if there is no such entry. */
     long term(long index) {
         return index < base || index > lastIndex() ? -1 : terms.get((int) (index - base));
     }

@@ -5,14 +5,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Disks that were emptied, or had nothing at the start. Only a minority of the voters may be without data at a time: more
- * than that nobody survives.
+ * Tracks disks that were wiped, or were empty from the start. Only a minority of the voters may be without data at a
+ * time, because no cluster survives more than that.
  */
 final class SimulationLosses {
 
     private final Simulation world;
 
-    /** Those whose disks have nothing, or not yet all that they may have promised before. */
+    /** The nodes whose disks are empty, or don't yet have all that the node may have promised before. */
     private final Set<Long> lacking = new TreeSet<>();
 
     SimulationLosses(Simulation world) {
@@ -23,7 +23,7 @@ final class SimulationLosses {
         lacking.add(id);
     }
 
-    /** A crashed node's disk may be gone, too. */
+    /** Sometimes wipes the disk of a crashed node. */
     void maybeEmpty(SimulationNode node) {
         look();
         if (!world.plan.emptied() || world.random.nextInt(3) == 0 || lacking.contains(node.id) || !mayLoseOneMore()) {
@@ -31,14 +31,17 @@ final class SimulationLosses {
         }
         lacking.add(node.id);
         node.empty();
-        // The connections of its process have ended, and with them whatever was under way in them.
+        // The process's connections have closed, so the frames in flight on them are lost.
         world.network.drop(node.id);
         world.network.keepOrder(node.id);
         world.invariants.forgetVotes(node.id);
         world.tally.count(SimulationTally.Kind.DISKS_EMPTIED, 1);
     }
 
-    /** Who took no part yet is no better than who lost what he had: together they could begin anew. */
+    /**
+     * Whether one more disk may be wiped. A node that has not taken part yet counts like one that lost its data,
+     * because together they could bootstrap the cluster again.
+     */
     private boolean mayLoseOneMore() {
         long without = world.nodes().stream()
                 .filter(node -> lacking.contains(node.id) || node.hasOnlyTheBeginning())
@@ -63,7 +66,7 @@ final class SimulationLosses {
         }
     }
 
-    /** Whether everybody who lost his data is a voter again. */
+    /** Whether every node that lost its data is a voter again. */
     boolean areMadeGood() {
         look();
         return lacking.isEmpty();

@@ -14,7 +14,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Frames under way. They get lost, doubled, late and out of order, as the plan has it, until {@link #heal}. */
+/** The frames in flight. The plan decides how they are lost, duplicated, delayed and reordered, until {@link #heal}. */
 final class SimulationNetwork {
 
     private static final int MAX_LATE_MILLIS = 60;
@@ -65,7 +65,7 @@ final class SimulationNetwork {
         }
     }
 
-    /** What has arrived by now, in order. */
+    /** Returns the frames that have reached a node by now, in order. */
     Deque<Flight> arrived(long now, long to) {
         Deque<Flight> arrived = new ArrayDeque<>();
         PriorityQueue<Flight> inbox = inboxes.get(to);
@@ -76,20 +76,20 @@ final class SimulationNetwork {
     }
 
     /**
-     * What is sent to this node arrives once, and in the order in which it was sent, as the real streams have it. Who
-     * lost his data needs that: a heartbeat for what he had must not come behind the word that he is taken in again.
+     * Makes frames to this node arrive once and in order, as on real streams. A node that lost its data needs that: a
+     * heartbeat that refers to its old log must not arrive after the message that readmits it.
      */
     void keepOrder(long to) {
         inOrder.add(to);
     }
 
-    /** Nothing that is under way from or to this node arrives. */
+    /** Drops all frames in flight from or to this node. */
     void drop(long id) {
         inboxes.remove(id);
         inboxes.values().forEach(inbox -> inbox.removeIf(flight -> flight.from() == id));
     }
 
-    /** Nothing gets through between these two, not even what is under way. */
+    /** Cuts the link between two nodes in both directions. Even frames in flight don't get through. */
     void part(long a, long b) {
         cut(a, b);
         cut(b, a);
@@ -97,7 +97,7 @@ final class SimulationNetwork {
         forget(b, a);
     }
 
-    /** What is under way to this node comes so much later, as if it had to be sent again. */
+    /** Delays the frames in flight to this node, as if they had to be retransmitted. */
     void holdUp(long to, int millis) {
         PriorityQueue<Flight> inbox = inboxes.remove(to);
         while (inbox != null && !inbox.isEmpty()) {

@@ -35,8 +35,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process: the real core, workers and log, on a disk and a clock of the simulation. What is here before
- * {@link #start} is the machine, which outlives its processes.
+ * One process: the real core, workers and log, on a simulated disk and clock. Whatever exists before {@link #start}
+ * stands for the machine, which outlives its processes.
  */
 final class SimulationNode implements Effects, LogListener, FrameHandler {
 
@@ -159,7 +159,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
                 index -> appends.add(new StorageWorker.Compact(index)));
     }
 
-    /** The machine gets a new disk; its process is down. */
+    /** Gives the machine a new, empty disk. The process must be down. */
     void empty() {
         blank = true;
         files = new SimulatedFiles();
@@ -169,7 +169,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         lastPromises = null;
     }
 
-    /** Whether it votes, and has all that it may have promised before its disk was emptied. */
+    /** Whether the node is a voter, and has all that it may have promised before its disk was wiped. */
     boolean isWholeVoter() {
         StateMachine.AppliedPosition applied = state.applied();
         return applied.index() >= Math.max(ClusterBootstrap.FIRST_INDEX, shelf.leastIndexToVote())
@@ -177,12 +177,12 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
                 && status().role() != NodeRole.BLANK;
     }
 
-    /** Whether it has nothing to show for the cluster yet but its beginning. */
+    /** Whether the node has applied nothing beyond the cluster's bootstrap state. */
     boolean hasOnlyTheBeginning() {
         return state.applied().index() <= ClusterBootstrap.FIRST_INDEX;
     }
 
-    /** Perhaps the process dies at one of the steps that follow. */
+    /** Sometimes arranges for the process to die at one of the steps of the coming snapshot installation. */
     private void beforeInstallation() {
         world.tally.count(SimulationTally.Kind.SNAPSHOTS_INSTALLED, 1);
         if (world.random.nextDouble() < world.plan.installDeathRate() && !world.isPeace()) {
@@ -193,7 +193,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         }
     }
 
-    /** Applies what was handed out before. */
+    /** Replaces the state, after applying the entries that were already handed out. */
     private void replaceState(SnapshotInstaller.StateSwap replacement) throws IOException {
         applyWorker().restartAt(replace(replacement).index());
     }
@@ -205,7 +205,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         return replacement.run();
     }
 
-    /** The process dies, in the middle of a write perhaps; with the power goes what was not synced. */
+    /** Kills the process, perhaps in the middle of a write. A power loss also loses data that was not synced. */
     void crash(boolean powerLoss) {
         Random random = new Random(world.random.nextLong());
         if (random.nextBoolean() && !appends.isEmpty()) {
@@ -232,7 +232,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         fsyncFails = false;
     }
 
-    /** Said to whoever waits that this node stops, as on SIGTERM. */
+    /** Stops the node as on SIGTERM: waiting callers are told that it is shutting down. */
     void stopPolitely() {
         core().stop("this node is shutting down");
         crash(false);
@@ -270,7 +270,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         events.add(event);
     }
 
-    /** One millisecond: what came in, what the workers did meanwhile, then a turn of the loop. */
+    /** Simulates one millisecond: incoming frames, the workers' progress, then one turn of the loop. */
     void step() {
         if (core == null || isPaused()) {
             return;
@@ -296,7 +296,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         promises().endTurn();
     }
 
-    /** Whether the node goes on. */
+    /** Lets the workers make some progress. Returns false if the node crashed. */
     private boolean work() {
         while (!maintenance.isEmpty() && world.random.nextInt(3) > 0) {
             maintenance.poll().run();
@@ -328,7 +328,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         applyWorker().work(batch);
     }
 
-    /** False when the disk failed. */
+    /** Writes some of the queued storage tasks. Returns false if the disk failed. */
     private boolean write(int count) {
         List<StorageWorker.Task> taken = appends.subList(0, count);
         List<StorageWorker.Task> batch = List.copyOf(taken);
@@ -435,18 +435,18 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         snapshots().send(message);
     }
 
-    /** From a leader; false when it was refused. */
+    /** Receives a snapshot from a leader. Returns false if it was refused. */
     boolean takeSnapshot(Message.InstallSnapshot message, SimulationState.Version content) {
         return snapshots().take(message, content);
     }
 
-    /** Runs on the loop after a while, if this process is still there. */
+    /** Runs an action on the loop after a delay, if this process is still alive by then. */
     void later(int millis, Runnable action) {
         ReplicaCore<String> process = core();
         world.later(millis, () -> postTo(process, action));
     }
 
-    /** Unless another process has taken its place. */
+    /** Posts an action to a process's loop, unless that process has died or been replaced. */
     void postTo(ReplicaCore<String> process, Runnable action) {
         if (core == process) {
             post(action);

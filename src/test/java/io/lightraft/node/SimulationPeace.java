@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What must come of any cluster when all faults are over. */
+/** Checks that the cluster recovers once all faults are over. */
 final class SimulationPeace {
 
     private static final int TIMEOUT_MILLIS = 4000;
@@ -23,9 +23,10 @@ final class SimulationPeace {
     }
 
     /**
-     * Waits until all have got past the entries that some can't apply. An operator speaks where the nodes can't decide.
+     * Waits until all nodes are past the entries that some can't apply. An operator steps in where the nodes can't
+     * decide.
      *
-     * @return false when the only node that ever got past one has lost its disk, and what it has acknowledged with it
+     * @return false if the only node that ever applied such an entry has lost its disk, and with it acknowledged writes
      */
     boolean getOver() {
         for (int waited = 0; !isNobodyStuck(); waited++) {
@@ -65,7 +66,7 @@ final class SimulationPeace {
         return true;
     }
 
-    /** For a moment, and all have what the leader has. */
+    /** Whether, right now, no member is stuck at an entry and all have applied the leader's whole log. */
     private boolean isNobodyStuck() {
         SimulationNode leader = leader();
         return leader != null
@@ -76,7 +77,7 @@ final class SimulationPeace {
                                         >= leader.status().lastLogIndex());
     }
 
-    /** A leader, a fresh write by each member, and then the same state everywhere. */
+    /** Waits for a leader, then for a fresh write by each member, then for the same state on all nodes. */
     void comeTogether() {
         await("there is no leader", () -> leader() != null);
         List<CompletableFuture<?>> asked = new ArrayList<>();
@@ -106,7 +107,7 @@ final class SimulationPeace {
         await("members lag", this::areEqual);
     }
 
-    /** Whether nothing is under way any more that could change who is a member: a node on its way out is none to ask. */
+    /** Whether no membership change is in progress. A node that is about to be removed must not get requests. */
     private boolean isSettled() {
         SimulationNode leader = leader();
         return leader != null

@@ -3,37 +3,37 @@ package io.lightraft.node;
 import java.util.SplittableRandom;
 
 /**
- * Which faults an episode has, and how often. Each seed draws its own: an episode with few kinds of fault gets further
- * into what they cause than one with all of them at once. Rates are per node and millisecond.
+ * Which faults an episode has, and how often. Each seed draws its own plan: an episode with few kinds of fault explores
+ * their effects more deeply than one with all kinds at once. Rates are per node and millisecond.
  *
- * @param nodes processes, of which the first {@code voters} are the members at the start
- * @param lossRate of frames
- * @param duplicateRate of frames
- * @param maxDelayMillis of a frame
+ * @param nodes the number of processes; the first {@code voters} of them are the initial members
+ * @param lossRate how often a frame is lost
+ * @param duplicateRate how often a frame is duplicated
+ * @param maxDelayMillis the longest delay of a frame
  * @param ordered whether frames of one stream stay in order
- * @param crashRate of processes that die
+ * @param crashRate how often a process dies
  * @param powerLoss whether a crash loses what was not synced
- * @param fsyncFailureRate of disks that fail an fsync
- * @param stallRate of disks that hang for a while
- * @param diskSpeed how likely it is in a millisecond that the disk takes up what waits
- * @param pauseRate of processes that are stopped for a while
- * @param cutRate of nodes that are cut off, one way or both
- * @param transferRate of wishes that another node lead
- * @param membershipRate of wishes for another membership
- * @param replacing whether memberships are replaced as a whole, and the network is divided meanwhile
+ * @param fsyncFailureRate how often a disk fails an fsync
+ * @param stallRate how often a disk hangs for a while
+ * @param diskSpeed the probability, per millisecond, that the disk works on queued writes
+ * @param pauseRate how often a process is stopped for a while
+ * @param cutRate how often a node is cut off, one way or both
+ * @param transferRate how often a leadership transfer is requested
+ * @param membershipRate how often a membership change is requested
+ * @param replacing whether memberships are replaced as a whole, with the network partitioned meanwhile
  * @param skewed whether clocks run at different speeds and jump
  * @param smallCache whether the log keeps little in memory
- * @param learners whether the processes that are no voters at the start are learners
- * @param scene what happens on purpose; nobody else is cut off then
- * @param shortAppends whether each entry travels by itself
- * @param overlapping whether entries are sent again that the follower has
- * @param retainedEntries that the log keeps for followers that lag; 0 when it is never shortened
- * @param transferMillis what the transfer of a snapshot takes, at most
- * @param blankStart whether nobody has anything at first, and the nodes start one after another
+ * @param learners whether the processes that are not voters at the start are learners
+ * @param scene the faults that are staged on purpose; no other node is cut off then
+ * @param shortAppends whether each entry is sent in an append of its own
+ * @param overlapping whether entries that the follower already has are sent again
+ * @param retainedEntries how many entries the log keeps for lagging followers; 0 if it is never compacted
+ * @param transferMillis the longest time that a snapshot transfer takes
+ * @param blankStart whether all disks are empty at first, and the nodes start one after another
  * @param emptied whether nodes that crash may lose their disks, a minority at a time
- * @param installDeathRate of processes that die while they install a snapshot, per installation
- * @param transactions whether clients have transactions, for which others have to wait
- * @param millisBetweenCalls of clients, on average
+ * @param installDeathRate how often a process dies while it installs a snapshot, per installation
+ * @param transactions whether clients run transactions, for which others have to wait
+ * @param millisBetweenCalls the average time between calls by clients
  */
 record SimulationPlan(
         int nodes,
@@ -66,17 +66,17 @@ record SimulationPlan(
         boolean transactions,
         int millisBetweenCalls) {
 
-    /** What an episode is about: faults that come at the moment at which they do harm, if anything does. */
+    /** The theme of an episode: faults that are timed for the moment when they are most likely to do harm. */
     enum Scene {
-        /** Whatever comes. */
+        /** Random faults only. */
         NONE,
-        /** New leaders die or are cut off soon, with entries that few others have, or don't hear that they are deposed. */
+        /** New leaders soon die or are cut off, with entries that few others have, or don't learn they are deposed. */
         SHORT_OFFICES,
-        /** New leaders get a few appends out and are silent then, while the one before comes back (Raft, figure 8). */
+        /** New leaders send a few appends and then fall silent, while the previous one returns (Raft, figure 8). */
         FEW_APPENDS,
-        /** Whoever leaves is parted from whoever comes as soon as a joint configuration is committed. */
+        /** Leaving nodes are partitioned from joining nodes as soon as a joint configuration is committed. */
         HALVES,
-        /** One of those who have what is committed loses its disk, and meets those who have not. */
+        /** A node that has committed entries loses its disk, and then meets the nodes that lack those entries. */
         EMPTIED_DISKS
     }
 
@@ -88,7 +88,7 @@ record SimulationPlan(
             case 8 -> Scene.EMPTIED_DISKS;
             default -> Scene.NONE;
         };
-        // A scene that needs a certain order of events gets it seldom where much else goes wrong.
+        // A scene that needs a certain order of events seldom gets it if much else goes wrong.
         boolean strict = scene != Scene.NONE && scene != Scene.SHORT_OFFICES;
         boolean membership = scene == Scene.HALVES || (!strict && random.nextInt(3) == 0);
         int voters = random.nextInt(4) == 0 ? 5 : 3;

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Commands that end the processes that apply them, or need more memory than these have: on all nodes, or on some. */
+/** Picks commands that crash the process that applies them, or run out of memory, on all nodes or on some. */
 final class SimulationPoison {
 
     private static final int MAX_POISON = 3;
@@ -23,15 +23,17 @@ final class SimulationPoison {
     }
 
     /**
-     * @param spared nodes that it doesn't harm
-     * @param attempts of a node that it outlasts, as there may be more memory the next time
-     * @param hits of each node so far
+     * The harm that one command does.
+     *
+     * @param spared the nodes that it doesn't harm
+     * @param attempts how many attempts fail on each node; a later one may find more memory
+     * @param hits how many attempts each node has made so far
      */
     private record Dose(Harm harm, Set<Long> spared, int attempts, Map<Long, Integer> hits) {}
 
     private static final Dose HARMLESS = new Dose(Harm.NONE, Set.of(), 0, Map.of());
 
-    /** Null in an episode without any. */
+    /** Picks the poison commands. Null in an episode without poison. */
     private final @Nullable SplittableRandom random;
 
     private final Map<Long, Dose> doses = new HashMap<>();
@@ -58,16 +60,16 @@ final class SimulationPoison {
         return count;
     }
 
-    /** What is applied for the first time from now on does no harm. */
+    /** Ends the poisoning: commands that are first applied from now on do no harm. */
     void end() {
         over = true;
     }
 
     /**
-     * To be called before a command has any effect.
+     * Does the command's harm, if it has any. Call this before the command has any effect.
      *
-     * @throws SimulationShelf.Death when it ends the node's process
-     * @throws FailedEntryException when it fails there
+     * @throws SimulationShelf.Death if the command crashes the node's process
+     * @throws FailedEntryException if the command fails on this node
      */
     void apply(long node, CommittedEntry entry) {
         if (random == null) {
@@ -104,14 +106,18 @@ final class SimulationPoison {
                 new HashMap<>());
     }
 
-    /** What a node's disk keeps of its attempts. */
+    /** The record, on a node's disk, of its attempts to apply entries. */
     static final class Attempts implements AttemptStore {
 
         private Attempt last = new Attempt(0, 0);
         private long givenUp;
         private long doubtful = -1;
 
-        /** @param logEnd what may have been applied, if the power was lost since the process before */
+        /**
+         * Opens the record when a process starts.
+         *
+         * @param logEnd the last index that may have been applied, if power was lost since the previous process ran
+         */
         void open(long logEnd, long leastIndexToVote) {
             doubtful = Math.max(doubtful < 0 ? logEnd : doubtful, leastIndexToVote);
         }

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one process has said to others, so that it can be held to it: by others now, and by itself after a restart. */
+/** Records what one process has promised other nodes, and checks that it keeps its word, also after a restart. */
 final class SimulationPromises {
 
     private record AcknowledgedWrite(long index, long term) {}
@@ -27,7 +27,7 @@ final class SimulationPromises {
     private long commit;
     private long newOfficeTerm;
 
-    /** The last entry that was acknowledged, unless something is on its way that may replace it. */
+    /** The last acknowledged entry, unless a write that may replace it is in progress. */
     private @Nullable AcknowledgedWrite acknowledged;
 
     private long promisedTerm;
@@ -36,7 +36,11 @@ final class SimulationPromises {
     private final List<Message> requests = new ArrayList<>();
     private boolean logMayHaveChanged;
 
-    /** @param before what the process before has promised; the disk must have all of it */
+    /**
+     * Starts the record for a new process.
+     *
+     * @param before the promises of the previous process; the disk must reflect all of them
+     */
     SimulationPromises(long id, SimulationInvariants invariants, DurableLog disk, @Nullable SimulationPromises before) {
         this.id = id;
         this.invariants = invariants;
@@ -112,7 +116,7 @@ final class SimulationPromises {
         }
     }
 
-    /** A grant must be right for one of the requests of this turn; one may have been sent twice, and be old. */
+    /** Checks that a granted vote is right for at least one request of this turn. Others may be old duplicates. */
     private void checkGrant(Message response) {
         List<Message> granted = requests.stream()
                 .filter(request -> isGrantOf(request, response))
@@ -134,7 +138,7 @@ final class SimulationPromises {
         return (vote || preVote) && request.from() == response.to() && request.term() == response.term();
     }
 
-    /** Whoever asks for a vote must have a log that is at least as good as the voter's, in a pre-vote as in a vote. */
+    /** Whether the candidate's log is at least as up to date as the voter's. Applies to votes and pre-votes. */
     private boolean isUpToDate(Message request) {
         if (request instanceof RequestVote vote) {
             return isUpToDate(vote.lastLogTerm(), vote.lastLogIndex());
@@ -150,7 +154,7 @@ final class SimulationPromises {
         if (response instanceof AppendEntriesResponse answer) {
             promise(answer.term());
             long term = log.term(answer.index());
-            // An entry of a later term has taken the place of the one that is meant.
+            // An entry of a later term has replaced the one that the response refers to.
             boolean replaced = term > answer.term();
             boolean further = acknowledged == null || answer.index() > acknowledged.index;
             if (!answer.reject() && answer.index() >= log.firstIndex() - 1 && term > 0 && !replaced && further) {

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A directory of snapshots that is on the disk as soon as it is written; a process may die at any of its steps. */
+/** A simulated snapshot directory. Writes are durable at once, and the process may die at any step. */
 final class SimulationShelf implements SnapshotStore {
 
     private static final Path DIRECTORY = Path.of("snapshots");
 
-    /** The process dies here. */
+    /** Thrown to simulate the death of the process. */
     static final class Death extends RuntimeException {}
 
     private final Map<Path, SimulationState.Version> files = new TreeMap<>();
@@ -25,7 +25,7 @@ final class SimulationShelf implements SnapshotStore {
     private boolean lastStepIsDone;
     private Runnable beforeInstallation = () -> {};
 
-    /** As the start of a process does it: what no installation needs is gone. */
+    /** Opens the directory as a starting process does, deleting the files that no installation needs. */
     void open() {
         stepsUntilDeath = Integer.MAX_VALUE;
         installedIndex = 0;
@@ -33,7 +33,7 @@ final class SimulationShelf implements SnapshotStore {
         files.keySet().removeIf(file -> needed == null || !file.equals(received(needed.index(), needed.term())));
     }
 
-    /** The disk is gone. */
+    /** Simulates the loss of the disk. */
     void empty() {
         files.clear();
         marker = null;
@@ -53,7 +53,11 @@ final class SimulationShelf implements SnapshotStore {
         beforeInstallation = action;
     }
 
-    /** @param done whether the step at which the process dies is on the disk */
+    /**
+     * Makes the process die after a number of steps.
+     *
+     * @param done whether the step at which the process dies still reaches the disk
+     */
     void dieAfter(int steps, boolean done) {
         stepsUntilDeath = steps;
         lastStepIsDone = done;

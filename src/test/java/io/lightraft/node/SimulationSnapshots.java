@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Makes snapshots of one process's state when they are wanted, and brings them to others, which takes its time. */
+/** Makes snapshots of one process's state on demand, and delivers them to other nodes after a delay. */
 final class SimulationSnapshots {
 
     private final SimulationNode node;
     private final Simulation world;
     private final DurableLog log;
 
-    /** Those on their way, by index, with how often. */
+    /** How many transfers are in flight for each snapshot index. */
     private final Map<Long, Integer> underWay = new TreeMap<>();
 
     private final Map<Long, SimulationState.Version> made = new TreeMap<>();
@@ -66,7 +66,7 @@ final class SimulationSnapshots {
         });
     }
 
-    /** Brings a copy of this node's state to one that can't get there by itself. */
+    /** Sends a copy of this node's state to a node that can't reach that state by itself. */
     void heal(long to, long term, long leastIndex) {
         node.later(1 + world.random.nextInt(world.plan.transferMillis()), () -> {
             SimulationState.Version copy = node.state.copy();
@@ -78,12 +78,12 @@ final class SimulationSnapshots {
         });
     }
 
-    /** What follows it must stay in the log. */
+    /** Returns the index of the oldest snapshot in flight. The entries after it must stay in the log. */
     long oldestInUse() {
         return underWay.keySet().stream().mapToLong(index -> index).min().orElse(Long.MAX_VALUE);
     }
 
-    /** One that came from a leader; by the real intake. */
+    /** Passes a leader's snapshot to the real {@link SnapshotIntake}. Returns false if it is refused. */
     boolean take(Message.InstallSnapshot message, SimulationState.Version content) {
         SnapshotIntake intake = new SnapshotIntake(node.shelf, node.state, node);
         Path staged = intake.staging(message);

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers under keys. Each batch makes a new version that is whole on disk, data and applied index together; after a
- * loss of power an older one may be found, but none older than the last checkpoint.
+ * A state machine of registers, by key. Each batch atomically writes a new version, with its data and applied index. A
+ * power loss may bring back an older version, but none older than the last checkpoint.
  */
 final class SimulationState implements StateMachine<String>, StateFile {
 
@@ -30,7 +30,9 @@ final class SimulationState implements StateMachine<String>, StateFile {
     private static final int VERSIONS_BETWEEN_CHECKPOINTS = 12;
 
     /**
-     * @param registers never changed
+     * One version of the state.
+     *
+     * @param registers the values by key; never modified
      * @param lastCommand the index of the last command
      */
     record Version(AppliedPosition applied, Map<String, String> registers, long lastCommand) {}
@@ -68,12 +70,15 @@ final class SimulationState implements StateMachine<String>, StateFile {
         return bytes("R " + key);
     }
 
-    /** What a transaction did that began behind the command at {@code base}, under the write lock of a term. */
+    /**
+     * Encodes the commit of a transaction that began after the command at {@code base}, with the write lock of {@code
+     * lockTerm}.
+     */
     static byte[] commit(String id, String key, int value, long base, long lockTerm) {
         return bytes("T " + key + " " + value + " " + id + " " + base + " " + lockTerm);
     }
 
-    /** What a long transaction appends before its commit. */
+    /** Encodes a part that a long transaction appends before its commit. */
     static byte[] part(String id, long base) {
         return bytes("P " + id + " part " + base);
     }
@@ -82,12 +87,12 @@ final class SimulationState implements StateMachine<String>, StateFile {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** As a reader of this node's own file finds it. */
+    /** Returns a key's value as a reader of this node's own file would see it. */
     String local(String key) {
         return newest().registers().getOrDefault(key, NOTHING);
     }
 
-    /** Of what {@link #local} answers: the index of the last command. */
+    /** Returns the index of the last command that {@link #local} reflects. */
     long lastCommand() {
         return newest().lastCommand();
     }
@@ -101,12 +106,16 @@ final class SimulationState implements StateMachine<String>, StateFile {
         return newest().applied();
     }
 
-    /** What is certain to be found after a loss of power. */
+    /** Returns the applied index that is certain to survive a power loss. */
     long checkpointIndex() {
         return versions.get(0).applied().index();
     }
 
-    /** @param roll decides which version is found */
+    /**
+     * Simulates a power loss, which may lose the newest versions.
+     *
+     * @param roll a random number that decides which version survives
+     */
     void losePower(int roll) {
         int keep = 1 + roll % versions.size();
         versions.subList(keep, versions.size()).clear();
@@ -140,7 +149,7 @@ final class SimulationState implements StateMachine<String>, StateFile {
         return content.applied();
     }
 
-    /** Now and then a reader stands in the way. */
+    /** Fails now and then, as if a reader blocked the checkpoint. */
     @Override
     public boolean makeDurable() {
         if (++looks % 3 == 0) {
@@ -158,7 +167,7 @@ final class SimulationState implements StateMachine<String>, StateFile {
         return versions.get(versions.size() - 1);
     }
 
-    /** The disk is gone. */
+    /** Simulates the loss of the disk. */
     void empty() {
         versions.clear();
         versions.add(NOTHING_YET);
@@ -191,7 +200,7 @@ final class SimulationState implements StateMachine<String>, StateFile {
         List<String> results = new ArrayList<>();
         for (CommittedEntry entry : batch) {
             if (entry.index() <= applied.index()) {
-                results.add(null); // a copy of another node's state has it
+                results.add(null); // already applied in the copy of another node's state
                 continue;
             }
             String result = "";
@@ -210,7 +219,7 @@ final class SimulationState implements StateMachine<String>, StateFile {
                         if (results.isEmpty() || entry.index() % 2 == 0) {
                             throw failed;
                         }
-                        break; // what came before stands for itself
+                        break; // the entries before this one stay applied
                     }
                 }
                 checkTransaction(registers, words, lastCommand, entry);
@@ -230,7 +239,10 @@ final class SimulationState implements StateMachine<String>, StateFile {
         return results;
     }
 
-    /** Between what it read and what it does stands no other command, and it is done once, and not after its term. */
+    /**
+     * Checks that no other command came between a transaction's read and its write, that it commits only once, and that
+     * it commits in the term of its write lock.
+     */
     private void checkTransaction(
             Map<String, String> registers, String[] words, long lastCommand, CommittedEntry entry) {
         if (words[0].equals("P")) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** How often what happened, in one episode or in many. Thread-safe where many are added up. */
+/** Counts events by kind, in one episode or in many. Adding up the tallies of many episodes is thread-safe. */
 public final class SimulationTally {
 
     enum Kind {

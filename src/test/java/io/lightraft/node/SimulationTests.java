@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Whole clusters under faults, each decided by its seed; {@link Seeds} tells how to play others. */
+/** Runs whole clusters under faults, each determined by its seed. {@link Seeds} explains how to run other seeds. */
 class SimulationTests {
 
     @Test

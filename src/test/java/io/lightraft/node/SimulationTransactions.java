@@ -14,19 +14,19 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transactions that are typed. The session's node asks the leader, which takes the write lock, reads, and appends on
- * COMMIT what was done. COMMIT is asked again until there is an answer. Where none comes, the session's node finds the
- * fate in its own state: the id is stored with the entry, and once an entry of a later term than the lock's is applied
- * without it, it never will be.
+ * Simulates interactive transactions. The session's node asks the leader, which takes the write lock, reads, and
+ * appends the changes on COMMIT. COMMIT is retried until there is an answer. If none comes, the session's node finds
+ * the fate in its own state, where the id is stored with the entry. Once an entry of a later term than the lock's is
+ * applied and the id is still missing, the transaction can never commit.
  */
 final class SimulationTransactions {
 
     private static final int SHORT_THOUGHT_MILLIS = 12;
 
-    /** The lock may be lost meanwhile. */
+    /** The longest pause of a client within a transaction. It is long enough for the lock to be lost. */
     private static final int LONG_THOUGHT_MILLIS = 250;
 
-    /** The leader believes then that the session is gone. */
+    /** After this long the leader assumes that the session is gone, and releases the lock. */
     private static final int MAX_MILLIS = 80;
 
     private static final String NOT_DONE = "not done";
@@ -43,7 +43,7 @@ final class SimulationTransactions {
         this.history = history;
     }
 
-    /** A process, which dies with what it knows. */
+    /** One run of a node's process. What it knows dies with it. */
     private record Process(SimulationNode node, ReplicaCore<String> core) {
         void post(Runnable action) {
             node.postTo(core, action);
@@ -56,7 +56,7 @@ final class SimulationTransactions {
         final String read;
         final long base;
 
-        /** What came of the COMMIT, since it was asked first. */
+        /** The outcome of the COMMIT. Null until the COMMIT is first requested. */
         @Nullable
         CompletableFuture<String> fate;
 
@@ -67,7 +67,7 @@ final class SimulationTransactions {
         }
     }
 
-    /** What the session's node knows of it. */
+    /** What the session's node knows of a transaction. */
     private final class Session {
         final String id = "transaction-" + ++lastId;
         final Process home;
@@ -131,7 +131,7 @@ final class SimulationTransactions {
             });
         }
 
-        /** Asks the leader, and again after a while. */
+        /** Sends COMMIT to the leader, and retries until the outcome is known. */
         private void commit(HostedTransaction hosted) {
             carry(home, leader, () -> {
                 if (hosted.fate == null) {
@@ -149,7 +149,7 @@ final class SimulationTransactions {
                     }));
         }
 
-        /** In this node's own state. */
+        /** Looks up the transaction's fate in the state of the session's own node. */
         private void lookUp(long lockTerm) {
             if (home.node.state.local(id).equals(SimulationState.DONE)) {
                 outcome.complete(SimulationState.DONE);
@@ -158,7 +158,7 @@ final class SimulationTransactions {
             }
         }
 
-        /** Completes with its fate, or never when this node can't know it. */
+        /** Appends the commit. The future completes with its fate, or never if the leader can't know the fate. */
         private CompletableFuture<String> append(HostedTransaction hosted) {
             CompletableFuture<String> fate = new CompletableFuture<>();
             if (random.nextBoolean()) {
@@ -168,7 +168,7 @@ final class SimulationTransactions {
                     .append(SimulationState.commit(id, key, value, hosted.base, hosted.lock.term()), true)
                     .whenComplete((result, failure) -> {
                         if (failure == null) {
-                            // Not thrown here, where the future would keep it to itself.
+                            // Checked later, because the future would swallow an exception thrown here.
                             world.later(
                                     0,
                                     () -> SimulationInvariants.check(
@@ -186,7 +186,7 @@ final class SimulationTransactions {
         }
     }
 
-    /** Completes with what came of it, as far as the session ever learns. */
+    /** Begins a transaction. The future completes with its outcome, as far as the session ever learns it. */
     CompletableFuture<String> begin(
             SimulationNode session, SimulationNode leader, String key, int value, int patience) {
         Session begun = new Session(
@@ -199,7 +199,7 @@ final class SimulationTransactions {
         return begun.outcome;
     }
 
-    /** Leadership that is lost, and perhaps won again, in the middle of a transaction is what it has to stand. */
+    /** Sometimes deposes the leader. A transaction must cope with leadership being lost, and perhaps regained. */
     private void maybeDepose(SimulationNode leader) {
         if (world.isPeace() || random.nextInt(6) > 0) {
             return;
@@ -222,7 +222,7 @@ final class SimulationTransactions {
         }
     }
 
-    /** Takes a word from one process to another, unless it gets lost. */
+    /** Delivers a message from one process to another, unless it gets lost. */
     private void carry(Process from, Process to, Runnable word) {
         boolean lost = !world.isPeace() && random.nextInt(6) == 0;
         if (!lost && !world.network.isCut(from.node.id, to.node.id)) {

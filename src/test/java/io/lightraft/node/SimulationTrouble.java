@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Faults at the worst moment: those of which bugs are made that random ones seldom meet. */
+/** Injects faults at the worst moment, to expose bugs that random faults seldom hit. */
 final class SimulationTrouble {
 
     private static final int DEADLINE_MILLIS = 200;
@@ -16,7 +16,7 @@ final class SimulationTrouble {
     private final Simulation world;
     private final SplittableRandom random;
 
-    /** A leader that gets some more appends out; 0 without. */
+    /** The id of the leader that may send a few more appends before it is silenced, or 0 if there is none. */
     private long spared;
 
     private int appendsLeft;
@@ -26,7 +26,7 @@ final class SimulationTrouble {
         this.random = world.random;
     }
 
-    /** There is a new leader. */
+    /** Called when there is a new leader. */
     void leads(SimulationNode leader) {
         if (world.isPeace()) {
             return;
@@ -40,7 +40,7 @@ final class SimulationTrouble {
         }
     }
 
-    /** It is cut off, or dies, when few others have what it appended; the one before it comes back. */
+    /** Cuts off, crashes or deposes the leader while few nodes have its entries. The previous leader returns. */
     private void beset(SimulationNode leader) {
         switch (random.nextInt(6)) {
             case 0 -> cutOff(leader);
@@ -64,7 +64,7 @@ final class SimulationTrouble {
         }
     }
 
-    /** It gets so many appends out; whoever was silenced before stays so until then. */
+    /** Lets the leader send this many appends, then silences it. The node silenced before stays silent until then. */
     private void spare(SimulationNode leader, int appends) {
         spared = leader.id;
         appendsLeft = appends;
@@ -98,7 +98,7 @@ final class SimulationTrouble {
         }
     }
 
-    /** What is said to it still arrives for a while. */
+    /** Drops all that the leader sends. Frames to the leader still arrive for a while. */
     private void silence(SimulationNode leader) {
         spared = 0;
         world.join();
@@ -124,14 +124,14 @@ final class SimulationTrouble {
         readMeanwhile(leader);
     }
 
-    /** Another one is asked to lead, and the leader hears no more of it. */
+    /** Starts a leadership transfer, then cuts the leader off so that it doesn't learn the result. */
     private void depose(SimulationNode leader) {
         long target = world.anyNode().id;
         leader.received(target, new Frame.Raft(new Message.TransferLeadership(target, leader.id, 0, target)));
         soon(6, leader, () -> cutOff(leader));
     }
 
-    /** Asked to let another one lead, who has all that the leader has. */
+    /** Asks the leader to transfer leadership to the voter with the longest log. */
     private void ask(SimulationNode leader) {
         world.join();
         world.nodes().stream()
@@ -143,7 +143,7 @@ final class SimulationTrouble {
                         next.id, new Frame.Raft(new Message.TransferLeadership(next.id, leader.id, 0, next.id))));
     }
 
-    /** It has let another one lead, and hears no more of it but what was on its way to it, and comes late. */
+    /** Cuts off a leader that has just handed over. Only frames already in flight still reach it, and late. */
     private void deafen(SimulationNode leader) {
         world.join();
         world.nodes().forEach(other -> world.network.cut(other.id, leader.id));
@@ -155,7 +155,7 @@ final class SimulationTrouble {
         }
     }
 
-    /** At the one that takes itself for the leader, while others write elsewhere. */
+    /** Reads at the node that still believes it is the leader, while clients write at other nodes. */
     private void readMeanwhile(SimulationNode leader) {
         for (int i = 0; i < 6; i++) {
             int delay = 2 + random.nextInt(40);
@@ -183,7 +183,10 @@ final class SimulationTrouble {
         }
     }
 
-    /** Some followers miss what is committed, and one that has it loses its disk; then it meets the others without the leader. */
+    /**
+     * Makes some followers miss committed entries, and wipes the disk of a follower that has them. Then cuts the leader
+     * off, so that these followers meet without it.
+     */
     private void emptyOneBehind(SimulationNode leader) {
         List<SimulationNode> others = new ArrayList<>(world.nodes());
         others.remove(leader);

@@ -30,14 +30,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 /**
- * Replicas with their real threads and their real logs on disk; only the network is a method call. The state machines
- * keep nothing: each start replays the whole log.
+ * Replicas with their real threads and their real logs on disk. Only the network is replaced, by method calls. The
+ * state machines persist nothing, so each start replays the whole log.
  */
 final class ThreadedCluster implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** A command that begins with this puts newer rules in force. */
+    /** The prefix of a command that puts newer rules in force. */
     static final String RAISE = "rules ";
 
     private final Path directory;
@@ -66,7 +66,7 @@ final class ThreadedCluster implements AutoCloseable {
         final Replica<Long> replica;
         private final int newestRules;
 
-        /** What is in force, for those who ask from other threads. */
+        /** The version of the rules in force. Other threads read it. */
         volatile int rules = 1;
 
         Node(int index, DurableLog log, int newestRules) {
@@ -146,7 +146,11 @@ final class ThreadedCluster implements AutoCloseable {
         return start(index, 1);
     }
 
-    /** @param newestRules that its release knows */
+    /**
+     * Starts a node.
+     *
+     * @param newestRules the newest version of the rules that the node's release knows
+     */
     Node start(int index, int newestRules) {
         LogIdentity identity = new LogIdentity("threaded", Integer.toString(index));
         DurableLog log = DurableLog.open(directory.resolve("log-" + index), identity, options);
@@ -156,7 +160,7 @@ final class ThreadedCluster implements AutoCloseable {
         return node;
     }
 
-    /** Nobody hears of it any more, nor it of them. */
+    /** Cuts a node off from all others, in both directions. */
     void cutOff(Node node) {
         up.remove(node.raftId());
     }
@@ -176,7 +180,7 @@ final class ThreadedCluster implements AutoCloseable {
         to.replica.frames().opened(from.raftId(), from.newestRules);
     }
 
-    /** Takes a node off the network before it can say good-bye. */
+    /** Stops a node. Takes it off the network first, so that it can't say goodbye. */
     void stop(Node node) {
         up.remove(node.raftId());
         up.values().forEach(other -> other.replica.frames().presumedDead(node.raftId()));
@@ -202,7 +206,7 @@ final class ThreadedCluster implements AutoCloseable {
         return nodes().stream().filter(node -> node != leader).findFirst().orElseThrow();
     }
 
-    /** Waits until all that run have applied the same. */
+    /** Waits until all running nodes have applied the same commands. */
     void awaitEqualStates() {
         await().atMost(TIMEOUT)
                 .until(() -> nodes().stream()

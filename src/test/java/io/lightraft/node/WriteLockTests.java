@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a transaction does on the leader, with whole replicas. */
+/** Tests how a transaction uses the leader's write lock, with whole replicas. */
 class WriteLockTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

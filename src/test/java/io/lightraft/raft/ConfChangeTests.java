@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** How one configuration follows from another, against etcd's test data. */
+/** Checks configuration changes against etcd's test data. */
 class ConfChangeTests {
 
     @TestFactory

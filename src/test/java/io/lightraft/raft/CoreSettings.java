@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** CoreSettings of a core that production does not have. */
+/** Settings of the Raft core that production does not use. */
 public final class CoreSettings {
 
     private CoreSettings() {}

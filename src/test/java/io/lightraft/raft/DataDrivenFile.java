@@ -30,7 +30,7 @@ final class DataDrivenFile {
 
     record Command(String name, List<Argument> arguments) {
 
-        /** The bare arguments as numbers. */
+        /** Returns the bare arguments as numbers. */
         List<Integer> numbers() {
             return arguments.stream()
                     .filter(argument -> argument.values().isEmpty())
@@ -38,7 +38,7 @@ final class DataDrivenFile {
                     .collect(Collectors.toList());
         }
 
-        /** The values of all arguments of that key. */
+        /** Returns the values of all arguments with this key. */
         List<String> values(String key) {
             return arguments.stream()
                     .filter(argument -> argument.key().equals(key))
@@ -47,7 +47,11 @@ final class DataDrivenFile {
         }
     }
 
-    /** @param line where it starts in the file, from 1 */
+    /**
+     * A command with its input and its expected output.
+     *
+     * @param line the line of the file where the directive starts, counted from 1
+     */
     record Directive(int line, Command command, String input, String expected) {}
 
     private final List<String> lines;

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Our records in the words of etcd's test data. */
+/** Prints our records in the notation of etcd's test data. */
 final class Describe {
 
     private Describe() {}
@@ -254,7 +254,7 @@ final class Describe {
         };
     }
 
-    /** Such as {@code v1 l2 r3 u4}. */
+    /** Parses configuration changes such as {@code v1 l2 r3 u4}. */
     static List<Change> parseChanges(String text) {
         List<Change> changes = new ArrayList<>();
         for (String word : text.strip().split("\\s+")) {
@@ -272,7 +272,10 @@ final class Describe {
         return changes;
     }
 
-    /** Such as {@code voters=(1 2)&&(1) learners=(3) learners_next=(4) autoleave}, and what is known of each member. */
+    /**
+     * Prints a configuration such as {@code voters=(1 2)&&(1) learners=(3) learners_next=(4) autoleave}, and each
+     * member's progress.
+     */
     static String configuration(Configuration configuration) {
         ConfState state = configuration.confState();
         return "voters=" + set(state.voters())

@@ -72,7 +72,7 @@ class ElectionTests {
         assertThat(cluster.node(2).storage.initialHardState().vote()).isEqualTo(1);
     }
 
-    /** Else the others elect one that may forget the term, and lead it again with other entries. */
+    /** Otherwise the voters could elect a node that forgets the term, and then leads it again with other entries. */
     @Test
     void aCandidatesTermIsOnDiskBeforeItAsksForVotes() {
         TestCluster cluster = TestCluster.of(3, CoreSettings.without(Feature.PRE_VOTE));

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Nodes, and the messages between them that are under way. */
+/** The nodes of an interaction test, and the messages in flight between them. */
 final class InteractionCluster {
 
     final List<InteractionNode> nodes = new ArrayList<>();
@@ -83,7 +83,7 @@ final class InteractionCluster {
         messages.add(message);
     }
 
-    /** @return how many messages there were */
+    /** Delivers the matching messages to a node, and returns how many there were. */
     int deliver(long to, Predicate<Message> which) {
         List<Message> taken = take(message -> message.to() == to && which.test(message));
         for (Message message : taken) {
@@ -96,7 +96,7 @@ final class InteractionCluster {
         return taken.size();
     }
 
-    /** Messages of a node to itself never get lost. */
+    /** Drops the matching messages to a node. A node's messages to itself are never dropped. */
     int drop(long to, Predicate<Message> which) {
         List<Message> taken = take(message -> message.to() == to && !isLocal(message) && which.test(message));
         taken.forEach(message -> output.println("dropped: " + Describe.message(message)));
@@ -117,7 +117,7 @@ final class InteractionCluster {
         return taken;
     }
 
-    /** Until nothing more happens among these nodes. */
+    /** Runs these nodes until nothing more happens among them. */
     void stabilize(List<InteractionNode> among) {
         boolean busy = true;
         while (busy) {

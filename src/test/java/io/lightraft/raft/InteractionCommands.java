@@ -22,12 +22,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The commands of etcd's interaction tests, against a cluster of our cores. */
+/** Runs the commands of etcd's interaction tests against a cluster of our Raft cores. */
 final class InteractionCommands {
 
     private static final int ELECTION_TICKS = 3;
 
-    /** As the test data takes for granted. */
+    /** No limits, as the test data assumes. */
     private static final Limits UNLIMITED =
             new Limits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE, 0);
 
@@ -47,7 +47,7 @@ final class InteractionCommands {
                 proposeConfChange(directive.command(), directive.input());
             } else {
                 run(directive.command());
-                // Further commands may follow, one on a line.
+                // Further commands may follow, one per line.
                 directive.input().lines().map(DataDrivenFile::parseCommand).forEach(this::runFurther);
             }
         } catch (CommandFailed e) {

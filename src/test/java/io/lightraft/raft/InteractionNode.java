@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/** One node: core, log, and a state machine that strings all commands together and keeps a snapshot of every index. */
+/** One node: a core, a log, and a state machine that concatenates all commands and keeps a snapshot at every index. */
 final class InteractionNode {
 
     final Raft raft;
@@ -30,7 +30,11 @@ final class InteractionNode {
     private String lastRole;
     private HardState lastHardState;
 
-    /** @param async whether workers store and apply, on a command; else both is done with each Ready */
+    /**
+     * Creates a node.
+     *
+     * @param async whether workers store and apply when a command tells them to; otherwise each Ready does both
+     */
     InteractionNode(RaftConfig config, MemoryLogStorage storage, Snapshot start, boolean async) {
         this.config = config;
         this.storage = storage;
@@ -129,7 +133,7 @@ final class InteractionNode {
         }
     }
 
-    /** The newest snapshot is the one that followers are sent. */
+    /** Records a snapshot. Followers are sent the newest one. */
     private void remember(Snapshot snapshot) {
         history.add(snapshot);
         storage.offer(snapshot);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What the commands of a directive print; nothing while the log level is none. */
+/** Collects what the commands of a directive print. Collects nothing while the log level is "none". */
 final class InteractionOutput {
 
     private static final List<String> LEVELS = List.of("DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE");
@@ -38,12 +38,12 @@ final class InteractionOutput {
         print(line + "\n");
     }
 
-    /** Prints errors also while it is quiet. */
+    /** Prints an error, even while the log level is "none". */
     void printError(String line) {
         text.append(line);
     }
 
-    /** What {@code action} prints is set in by two blanks. */
+    /** Runs {@code action}, and indents its output by two spaces. */
     void indented(Runnable action) {
         StringBuilder outer = text;
         text = new StringBuilder();

@@ -8,9 +8,10 @@ import io.lightraft.raft.api.Snapshot;
 import java.util.List;
 
 /**
- * What etcd has in a Ready, as its test data prints it. Our core has the same in its messages to the workers alone.
+ * The contents of etcd's Ready, as its test data prints them. Our core carries the same data only in its messages to
+ * the workers.
  *
- * @param roleChange in words; empty when neither role nor leader has changed
+ * @param roleChange the change as text; empty if neither role nor leader has changed
  * @param answers without asynchronous storage writes: what the workers answer when all of this is done
  */
 record InteractionReady(

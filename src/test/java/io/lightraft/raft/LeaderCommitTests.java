@@ -61,7 +61,7 @@ class LeaderCommitTests {
         leader.work();
         assertThat(leader.raft().commitIndex()).as("index 2 is of term 2").isEqualTo(1);
 
-        // (e): with an entry of its own term on a majority, all before it is committed too.
+        // (e): once an entry of the leader's own term is on a majority, all entries before it are committed too.
         leader.raft().step(new Message.AppendEntriesResponse(2, 1, 4, 3, false, 0, 0));
         leader.raft().step(new Message.AppendEntriesResponse(3, 1, 4, 3, false, 0, 0));
         leader.work();

@@ -37,7 +37,7 @@ class LogReplicationTests {
         return new AppendEntries(1, 2, 9, prevTerm, prevIndex, List.of(entries), commit);
     }
 
-    /** The entry, its acknowledgement, and word of the commit, which nobody answers. */
+    /** The three messages are the entry, its acknowledgement, and the commit notice, which is not answered. */
     @Test
     void aWriteTakesThreeMessagesForEachFollower() {
         TestCluster cluster = TestCluster.of(3);
@@ -133,7 +133,7 @@ class LogReplicationTests {
                 .isInstanceOf(InvariantViolation.class);
     }
 
-    /** An old copy of a disk was put back somewhere. To answer "I have that" would count towards a commit. */
+    /** This happens if an old copy of a disk is restored somewhere. An acknowledgement would count towards a commit. */
     @Test
     void aLeaderWhoseLogContradictsWhatIsCommittedIsNotFollowed() {
         TestNode follower = follower(1, 1, 2, 2);
@@ -185,7 +185,7 @@ class LogReplicationTests {
         assertThat(cluster.node(3).applied()).containsExactly("a", "b");
     }
 
-    /** One that has just started answers heartbeats at once, and appends only seconds later. */
+    /** A follower that has just started answers heartbeats at once, but appends only seconds later. */
     @Test
     void aFollowerThatIsSlowToAnswerIsNotSentTheLogWithEachHeartbeat() {
         TestCluster cluster = TestCluster.of(3);

@@ -77,7 +77,7 @@ class MemoryLogStorage implements LogStorage {
         }
     }
 
-    /** What stands at or behind the first new entry is replaced. */
+    /** Appends entries, replacing any at or after the index of the first new one. */
     void append(List<Entry> more) {
         if (!more.isEmpty()) {
             entries = new ArrayList<>(entries.subList(0, offset(more.get(0).index())));
@@ -92,7 +92,7 @@ class MemoryLogStorage implements LogStorage {
         entries = new ArrayList<>();
     }
 
-    /** The snapshot that is handed out, without touching the log. */
+    /** Sets the snapshot that is handed out, without touching the log. */
     void offer(Snapshot newSnapshot) {
         snapshot = newSnapshot;
     }
@@ -108,7 +108,7 @@ class MemoryLogStorage implements LogStorage {
         entriesUnavailable = unavailable;
     }
 
-    /** All of the log that is not compacted. */
+    /** Returns all entries that are not compacted. */
     List<Entry> all() {
         return List.copyOf(entries);
     }

@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
-/** Runs test data in the format of etcd's Raft: what is done, and what is to come of it. */
+/** Runs test data in the format of etcd's Raft: commands, each with its expected output. */
 final class OracleFiles {
 
     private OracleFiles() {}
 
     /**
-     * One test for each file of a folder.
+     * Makes one test for each file of a folder.
      *
-     * @param handlers makes what answers the directives of one file, in order
+     * @param handlers creates the handler that answers the directives of one file, in order
      */
     static Stream<DynamicTest> tests(Path directory, Supplier<Function<Directive, String>> handlers) {
         try (Stream<Path> files = Files.list(directory)) {
@@ -41,7 +41,7 @@ final class OracleFiles {
         }
     }
 
-    /** Without log lines, which are no part of the behaviour; nothing else to say is {@code ok}. */
+    /** Removes log lines, which are not part of the behaviour. Output that is then empty becomes {@code ok}. */
     private static String normalized(String output) {
         String text = output.lines()
                 .filter(line -> !line.matches("\\s*(DEBUG|INFO|WARN|ERROR|FATAL|PANIC) .*"))

@@ -47,7 +47,7 @@ class PreVoteTests {
         cluster.settle();
         assertThat(cluster.raft(3).term()).isEqualTo(1);
 
-        // The stuck candidate shows its term to the leader's next heartbeat, and all go on in a new term.
+        // The stuck candidate answers the leader's next heartbeat with its term, and all nodes move to a new term.
         cluster.tickAll(40);
         assertThat(cluster.raft(1).leaderId())
                 .isNotZero()

@@ -37,7 +37,7 @@ class QuorumTests {
         if (voters.ids().size() != inputs.size()) {
             return "error: mismatched input (explicit or _) for voters " + map(voters.ids()) + ": " + list(inputs);
         }
-        // In the order of the voters as written, which need not be ascending.
+        // The values follow the order in which the voters are written, which need not be ascending.
         Map<Long, String> byVoter = new HashMap<>();
         Set<Long> order = new LinkedHashSet<>(numbers(command.values("cfg")));
         order.addAll(joint.equals(List.of("zero")) ? List.of() : numbers(joint));
@@ -81,7 +81,7 @@ class QuorumTests {
         return text.append(index(result)).toString();
     }
 
-    /** What lies below the committed index may fall further without changing it. */
+    /** Checks that lowering an acknowledgement that is already below the committed index doesn't change that index. */
     private static String overlays(MajorityConfig config, Map<Long, Long> acked, long result) {
         StringBuilder text = new StringBuilder();
         acked.forEach((id, index) -> {
@@ -100,7 +100,7 @@ class QuorumTests {
         return voters.committedIndex(id -> acked.getOrDefault(id, 0L));
     }
 
-    /** A bar for each voter, as long as there are voters with a lower index. */
+    /** Draws a bar for each voter. Its length is the number of voters with a lower index. */
     private static String describe(JointConfig voters, boolean joint, Map<Long, Long> acked) {
         Set<Long> ids =
                 joint ? voters.ids() : new LinkedHashSet<>(voters.incoming().ids());

@@ -27,7 +27,7 @@ class RaftLogTests {
         assertThat(log.termAt(4)).isEqualTo(2);
     }
 
-    /** The apply worker shortens the log behind what it has applied, maybe before the core hears of that. */
+    /** The apply worker compacts entries that it has applied, maybe before the core learns that they are applied. */
     @Test
     void whatIsCompactedHasNoChangeThatIsStillToBeApplied() {
         MemoryLogStorage storage = new MemoryLogStorage();

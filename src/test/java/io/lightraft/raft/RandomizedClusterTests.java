@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A few thousand random steps on three or five nodes: messages lost, doubled and out of order, workers that stall,
- * crashes, compaction, transfers. The properties of figure 3 must hold after each step, and when all is well again the
+ * Runs a few thousand random steps on three or five nodes: lost, duplicated and reordered messages, stalled workers,
+ * crashes, compaction, transfers. The properties of figure 3 must hold after each step. When the faults end, the
  * cluster must agree on everything that was acknowledged. The seed is the name of the test.
  */
 class RandomizedClusterTests {
@@ -80,7 +80,7 @@ class RandomizedClusterTests {
         if (underWay.isEmpty()) {
             return;
         }
-        // Mostly the oldest, sometimes any; sometimes lost, sometimes twice.
+        // Usually picks the oldest message, sometimes a random one. Sometimes it is lost, sometimes duplicated.
         int which = random.nextInt(4) == 0 ? random.nextInt(underWay.size()) : 0;
         Message message = underWay.remove(which);
         int fate = random.nextInt(20);

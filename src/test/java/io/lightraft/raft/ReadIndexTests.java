@@ -70,7 +70,7 @@ class ReadIndexTests {
         assertThat(cluster.node(1).reads).containsExactly(new ReadState(1, "r"));
     }
 
-    /** A single voter, too, learns only from an entry of its own term what it had committed before it was restarted. */
+    /** Even a single voter needs an entry of its own term to learn what it had committed before its restart. */
     @Test
     void aSingleVoterDoesNotReadAtACommitIndexFromBeforeItsRestart() {
         TestNode node =

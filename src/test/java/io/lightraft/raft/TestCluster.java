@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
-/** Nodes with a network in between that loses what it is told to, in one thread and always in the same order. */
+/** Nodes on a network that loses the messages a test tells it to. Runs in one thread, always in the same order. */
 public final class TestCluster {
 
     private final SortedMap<Long, TestNode> nodes = new TreeMap<>();
@@ -34,7 +34,7 @@ public final class TestCluster {
         this.settings = settings;
     }
 
-    /** Voters 1 to {@code voters}, with the settings of production. */
+    /** Creates a cluster of voters 1 to {@code voters}, with production settings. */
     public static TestCluster of(int voters) {
         return of(voters, UnaryOperator.identity());
     }
@@ -67,7 +67,7 @@ public final class TestCluster {
         return nodes.values();
     }
 
-    /** Nothing goes to these nodes or comes from them, until {@link #heal}. */
+    /** Drops all messages to and from these nodes, until {@link #heal}. */
     public void isolate(Long... ids) {
         isolated.addAll(Arrays.asList(ids));
     }
@@ -95,13 +95,13 @@ public final class TestCluster {
         return raft(id).propose(data);
     }
 
-    /** Proposes, and lets everything happen that follows. */
+    /** Proposes commands, and runs the cluster until it settles. */
     public void run(long id, String... commands) {
         propose(id, commands);
         settle();
     }
 
-    /** Ticks one node, which sends what it has to. */
+    /** Ticks one node, and lets it send its messages. */
     public void tick(long id, int ticks) {
         for (int i = 0; i < ticks; i++) {
             raft(id).tick();
@@ -116,7 +116,7 @@ public final class TestCluster {
         }
     }
 
-    /** Until no node has anything to do and no message is under way. */
+    /** Runs until no node has anything to do and no message is in flight. */
     public void settle() {
         collect();
         while (!underWay.isEmpty()) {
@@ -140,7 +140,10 @@ public final class TestCluster {
         }
     }
 
-    /** Raft, figure 3: at most one leader in a term. One that was restarted is another, as it may know less of its log. */
+    /**
+     * Raft, figure 3: at most one leader in a term. A restarted node counts as a different leader, because it may have
+     * lost part of its log.
+     */
     void checkElectionSafety() {
         for (TestNode node : nodes.values()) {
             if (node.raft().role() == Role.LEADER) {
@@ -155,7 +158,7 @@ public final class TestCluster {
         }
     }
 
-    /** Raft, figure 3: no two nodes apply different commands at the same place. */
+    /** Raft, figure 3: no two nodes apply different commands at the same index. */
     void checkStateMachineSafety() {
         List<String> longest = List.of();
         for (TestNode node : nodes.values()) {

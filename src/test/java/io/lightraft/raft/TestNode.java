@@ -58,7 +58,7 @@ public final class TestNode {
                 (from, to, term, reason) -> roleChanges.add(term + " " + from + "->" + to + " " + reason));
     }
 
-    /** Loses all that is only in memory; the state machine keeps what it had applied. */
+    /** Crashes and restarts the node, losing all that is only in memory. The state machine keeps what it applied. */
     public void crashAndRestart() {
         appendQueue.clear();
         applyQueue.clear();
@@ -76,7 +76,7 @@ public final class TestNode {
         applyStalled = stalled;
     }
 
-    /** Does all there is to do. @return what goes to other nodes */
+    /** Does all pending work, and returns the messages for other nodes. */
     List<Message> work() {
         List<Message> sent = new ArrayList<>();
         boolean busy = true;
@@ -160,7 +160,7 @@ public final class TestNode {
         }
     }
 
-    /** Drops the log up to what is applied; followers that need it get a snapshot. */
+    /** Compacts the log up to the applied index. Followers that need the dropped entries get a snapshot. */
     public void compact() {
         storage.offer(state);
         storage.compactTo(state.metadata().index());

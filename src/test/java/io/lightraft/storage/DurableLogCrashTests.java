@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** The loss of power at any moment, on a file system that loses what was not synced. */
+/** Simulates a power loss at any moment, on a file system that loses what was not synced. */
 class DurableLogCrashTests {
 
     private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("io.lightraft.storage");
@@ -48,7 +48,7 @@ class DurableLogCrashTests {
         }
     }
 
-    /** One node's disk through several crashes, beside a model of it. */
+    /** Takes one node's disk through several crashes, and compares it with a model. */
     private static final class Life {
         private final Random random;
         private final SimulatedFiles files = new SimulatedFiles();
@@ -80,7 +80,7 @@ class DurableLogCrashTests {
                 assertIsSyncedOrPending(LogFixture.contentOf(log));
                 log.close();
                 if (random.nextBoolean()) {
-                    // A second loss of power must not take back what the start has shown.
+                    // A second power loss must not take back what the log showed after the restart.
                     files.crash(random);
                 }
             }
@@ -199,7 +199,8 @@ class DurableLogCrashTests {
         assertThat(log.term(3)).isEqualTo(1);
     }
 
-    // A kernel that failed an fsync may hold the pages as clean: a start from the page cache must write them again.
+    // After a failed fsync the kernel may mark the pages clean. A start that reads them from the page cache must write
+    // them again.
     @Test
     void whatAStartHasReadFromThePageCacheIsMadeDurableAtOnce() {
         SimulatedFiles files = new SimulatedFiles();
@@ -233,7 +234,7 @@ class DurableLogCrashTests {
                             + " make room and start the node again");
         }
         assertThat(acknowledged).isGreaterThan(10);
-        // It starts while the disk is still full, too.
+        // The log also opens while the disk is still full.
         DurableLog full = LogFixture.open(files);
         assertThat(full.lastIndex()).isEqualTo(acknowledged);
         full.close();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Bytes that are not what was written: what may be cut off, and what must be refused. */
+/** Tests damaged log files: which damage may be cut off, and which must be refused. */
 class DurableLogDamageTests {
 
     private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("io.lightraft.storage");
@@ -30,7 +30,7 @@ class DurableLogDamageTests {
 
     private final SimulatedFiles files = new SimulatedFiles();
 
-    /** The log after each batch, the first before any. */
+    /** The log's content after each batch. The first element is the empty log. */
     private final List<Content> history = new ArrayList<>(List.of(Content.EMPTY));
 
     /** Where the last batch begins in the last segment, and where it ends. */
@@ -124,7 +124,7 @@ class DurableLogDamageTests {
             SimulatedFiles copy = files.copy();
             copy.setContent(FIRST, flipped);
             try {
-                // Behind the last batch there are zeros, and the mark that the next segment exists: no loss.
+                // After the last batch come only zeros and the mark that the next segment exists: nothing is lost.
                 assertThat(LogFixture.contentOf(LogFixture.open(copy))).isEqualTo(history.get(60));
             } catch (StorageException.Damaged e) {
                 assertThat(e).hasMessageStartingWith("sim/" + FIRST + " is damaged at offset ");
@@ -173,7 +173,7 @@ class DurableLogDamageTests {
         assertThatThrownBy(() -> LogFixture.open(files)).isInstanceOf(StorageException.Damaged.class);
     }
 
-    // A user may store a copy of a log in a blob: within a torn batch it must not look like later batches.
+    // A user may store a copy of a log in a blob. Inside a torn batch that copy must not look like later batches.
     @Test
     void bytesOfAnotherLogInsideATornBatchAreNoEvidenceOfRot() {
         writeBatches(8, 3);

@@ -100,7 +100,7 @@ class DurableLogTests {
         }
     }
 
-    /** As a backup does, which wants all of them and is in nobody's way. */
+    /** A backup reads this way: it wants all entries, and must not get in the loop's way. */
     @Test
     void othersReadFromTheDiskWithoutTheLoopsMemory() throws IOException {
         List<Entry> expected = LogFixture.entries(1, 1, 200, 100);
@@ -285,7 +285,7 @@ class DurableLogTests {
         try (DurableLog log = open(options)) {
             log.append(new HardState(1, 1, 1), LogFixture.entries(1, 1, 100, 1000));
             log.append(HardState.EMPTY, LogFixture.entries(2, 50, 155, 1000));
-            // What is in no part yet can't be loaded, however small the cache.
+            // Entries that are not written yet can't be loaded from disk, so even the smallest cache keeps them.
             assertThat(log.entries(154, 156, Long.MAX_VALUE)).isEqualTo(LogFixture.entries(2, 154, 155, 1000));
             log.sync();
         }
@@ -340,7 +340,7 @@ class DurableLogTests {
                 .isInstanceOf(StorageException.Foreign.class)
                 .hasMessage("data in " + directory
                         + " belongs to node 0 of cluster lightraft, this is node 1 of cluster bar");
-        // The refusal has let go of the lock.
+        // The refused open has released the lock.
         open().close();
     }
 

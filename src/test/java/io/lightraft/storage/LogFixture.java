@@ -42,7 +42,7 @@ final class LogFixture {
         }
     }
 
-    /** What a log amounts to, to be compared. */
+    /** The content of a log, in a form that tests can compare. */
     record Content(HardState hardState, LogPoint compacted, List<Entry> entries) {
 
         static final Content EMPTY = new Content(HardState.EMPTY, LogPoint.START, List.of());
@@ -100,13 +100,13 @@ final class LogFixture {
         return new Content(log.initialHardState(), compacted, entries);
     }
 
-    /** The entries from {@code low} on, as many as there are in memory once the first one is. */
+    /** Waits until the entry at {@code low} is in memory, and returns it with the following ones that are too. */
     static List<Entry> readSome(DurableLog log, long low) {
         for (int tries = 0; tries < 2; tries++) {
             try {
                 return log.entries(low, log.lastIndex() + 1, Long.MAX_VALUE);
             } catch (LogStorage.TemporarilyUnavailableException e) {
-                // With maintenance on this thread it is loaded by now.
+                // If maintenance runs on this thread, the entry is loaded by now.
             }
         }
         return await().ignoreExceptionsInstanceOf(LogStorage.TemporarilyUnavailableException.class)

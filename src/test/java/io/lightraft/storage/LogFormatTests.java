@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Segments, and the records in them: entries and hard state. They share the number in the segment's header. */
+/**
+ * The format of segments and of their records: entries and hard state. One version number, in the segment's header,
+ * covers them all.
+ */
 class LogFormatTests {
 
     private static final SegmentHeader HEADER = new SegmentHeader(
@@ -34,7 +37,7 @@ class LogFormatTests {
             300,
             0x01234567,
             0x1122334455667788L);
-    /** The fields end there; zeros follow up to the end of the block. */
+    /** Where the header's fields end. Zeros follow, up to the end of the block. */
     private static final int HEADER_FIELDS_BYTES = 140;
 
     private final Golden golden = Golden.of("log-1.txt");

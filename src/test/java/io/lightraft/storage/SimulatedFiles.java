@@ -16,8 +16,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory in memory that remembers what was synced. {@link #crash} loses part of the rest: of each unsynced write
- * any part may have reached the disk, and each name in the directory is at some point of its history. Not thread-safe.
+ * A directory in memory that remembers what was synced. {@link #crash} loses part of the rest: any part of each
+ * unsynced write may have reached the disk, and each file name falls back to some point of its history. Not
+ * thread-safe.
  */
 public final class SimulatedFiles implements LogFiles {
 
@@ -31,7 +32,7 @@ public final class SimulatedFiles implements LogFiles {
 
     private TreeMap<String, Inode> names = new TreeMap<>();
 
-    /** The directory after each change since the last sync; the first is what is durable. */
+    /** The directory after each change since the last sync. The first element is the durable version. */
     private final List<TreeMap<String, Inode>> versions = new ArrayList<>(List.of(new TreeMap<>()));
 
     private long changesUntilFailure = Long.MAX_VALUE;
@@ -41,7 +42,7 @@ public final class SimulatedFiles implements LogFiles {
     private @Nullable Runnable onNextRead;
     private long freeBytes = Long.MAX_VALUE;
 
-    /** From the n-th change on (the first is 0) everything fails; that change may be done by half. */
+    /** Makes everything fail from the n-th change on, counted from 0. That change may be half done. */
     public void failAfter(long changes, String message) {
         changesUntilFailure = changes;
         failureMessage = message;
@@ -51,7 +52,7 @@ public final class SimulatedFiles implements LogFiles {
         syncsFail = true;
     }
 
-    /** Runs in the middle of whatever reads next. */
+    /** Sets an action that runs in the middle of the next read. */
     void onNextRead(Runnable action) {
         onNextRead = action;
     }
@@ -60,7 +61,7 @@ public final class SimulatedFiles implements LogFiles {
         freeBytes = bytes;
     }
 
-    /** What a restart after the loss of power finds. */
+    /** Simulates a power loss, leaving the files as a restart would find them. */
     public void crash(Random random) {
         Set<String> allNames = new TreeSet<>();
         versions.forEach(version -> allNames.addAll(version.keySet()));
@@ -132,7 +133,7 @@ public final class SimulatedFiles implements LogFiles {
         syncDirectoryNow();
     }
 
-    /** As {@link #setContent}, while the log has the file open. */
+    /** Flips one bit of a file. Unlike {@link #setContent}, this works while the log has the file open. */
     void flipInPlace(String name, int position) {
         names.get(name).current[position] ^= 1;
     }
@@ -269,7 +270,7 @@ public final class SimulatedFiles implements LogFiles {
         public void sync() throws IOException {
             beforeChange();
             if (syncsFail) {
-                // As Linux does it: the pages are readable and taken for clean, but never reached the disk.
+                // As on Linux: the pages stay readable and are marked clean, but never reached the disk.
                 inode.unsynced.clear();
                 throw new IOException("Input/output error");
             }

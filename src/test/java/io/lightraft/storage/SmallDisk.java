@@ -36,7 +36,7 @@ public final class SmallDisk implements AutoCloseable {
         return Files.getFileStore(directory).getUsableSpace();
     }
 
-    /** Lets the disk be as full as can be but for so much. */
+    /** Fills the disk until only {@code leave} bytes are free. */
     public void fillUpTo(long leave) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(ballast().toFile(), "rw")) {
             file.seek(file.length());

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import okhttp3.tls.HeldCertificate;
 
-/** Issues certificates, as an operator's own authority does. */
+/** Issues certificates, like an operator's own certificate authority. */
 public final class Authority {
 
-    /** For which the certificate of the authority holds. */
+    /** How many days the authority's own certificate is valid. */
     public static final int DAYS = 3650;
 
     private final HeldCertificate root = new HeldCertificate.Builder()
@@ -23,7 +23,11 @@ public final class Authority {
             .duration(DAYS, TimeUnit.DAYS)
             .build();
 
-    /** @param changes to a certificate for 127.0.0.1 and localhost that holds for a day */
+    /**
+     * Issues a certificate and writes its files to a directory.
+     *
+     * @param changes modifies the default, a certificate for 127.0.0.1 and localhost that is valid for a day
+     */
     public TlsFiles issue(Path directory, UnaryOperator<HeldCertificate.Builder> changes) throws IOException {
         HeldCertificate certificate = changes.apply(new HeldCertificate.Builder()
                         .signedBy(root)
@@ -38,7 +42,7 @@ public final class Authority {
                 write(directory.resolve("ca.crt"), root.certificatePem()));
     }
 
-    /** The other kinds of keys are not among those of {@link HeldCertificate}. */
+    /** Makes a self-signed certificate with keytool, for key types that {@link HeldCertificate} doesn't support. */
     static TlsFiles selfSigned(Path directory, String keyAlgorithm) throws Exception {
         Path store = directory.resolve("store.p12");
         String password = "changeit";

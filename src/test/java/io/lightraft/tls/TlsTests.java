@@ -35,7 +35,7 @@ class TlsTests {
 
     private final Authority authority = new Authority();
 
-    /** Both show their certificate, and say a byte to each other. */
+    /** Connects a client to a server. Both present their certificate and send each other a byte. */
     private static void meet(Tls server, Tls client) throws Exception {
         try (SSLServerSocket listener = (SSLServerSocket)
                 server.context().getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -161,7 +161,7 @@ class TlsTests {
         assertThatCode(() -> meet(node, other)).doesNotThrowAnyException();
     }
 
-    /** The clock of the files may be too coarse to show that they have changed at once. */
+    /** Changes the modification time, since the file system's clock may be too coarse to show a quick change. */
     private static void touch(Path directory) throws IOException {
         Files.setLastModifiedTime(directory.resolve("node.crt"), FileTime.fromMillis(1));
     }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which threads serve the requests of a connection. */
+/** Tests which threads serve the requests of a connection. */
 @Timeout(30)
 class StayingProtocolTests {
 
@@ -120,14 +120,14 @@ class StayingProtocolTests {
         assertThatThrownBy(() -> ask(client, "http")).isInstanceOf(IOException.class);
     }
 
-    /** Java's own client refuses it without a word, unlike others. */
+    /** Unlike other clients, Java's own just hangs up when it rejects the server's certificate. */
     @Test
     void tellsOfAClientThatLeavesWithTheCertificate(@TempDir Path directory) throws Exception {
         TlsFiles node = new Authority().issue(directory.resolve("node"), UnaryOperator.identity());
         TlsFiles other = new Authority().issue(directory.resolve("other"), UnaryOperator.identity());
         List<IOException> failures = new CopyOnWriteArrayList<>();
         start(Tls.of(node), protocol -> protocol.setFailedHandshakes((client, failure) -> failures.add(failure)));
-        new Socket("127.0.0.1", server.port()).close(); // only looks whether somebody is there
+        new Socket("127.0.0.1", server.port()).close(); // only checks that the port is open
         HttpClient client = HttpClient.newBuilder()
                 .sslContext(Tls.trusting(Objects.requireNonNull(other.ca())))
                 .build();
@@ -167,7 +167,7 @@ class StayingProtocolTests {
         }
     }
 
-    /** Tells who serves. */
+    /** Answers with the thread that serves the request. */
     private static final class ThreadServlet extends HttpServlet {
 
         @Override

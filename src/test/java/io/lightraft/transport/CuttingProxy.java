@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Stands before a port, counts what goes towards it, and breaks all connections once that is so much. */
+/** A proxy that counts the bytes sent to a port, and breaks all connections once they exceed a limit. */
 final class CuttingProxy implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -32,14 +32,14 @@ final class CuttingProxy implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** Begins to count anew. What was over the limit before breaks nothing that is opened from here on. */
+    /** Resets the count and sets a new limit. Bytes over the old limit don't break connections opened from now on. */
     synchronized void cutAfter(long newLimit) {
         bytes.set(0);
         perConnection.clear();
         limit = newLimit;
     }
 
-    /** What is sent over the connections there are is lost, and nobody is told. */
+    /** Silently drops all that is sent over the existing connections. */
     void silence() {
         silenced.addAll(sockets);
     }
@@ -48,7 +48,7 @@ final class CuttingProxy implements AutoCloseable {
         return bytes.get();
     }
 
-    /** How many connections carried at least so much. */
+    /** Returns how many connections carried at least this many bytes. */
     long connectionsWith(long least) {
         return perConnection.stream().filter(count -> count.get() >= least).count();
     }
@@ -83,7 +83,7 @@ final class CuttingProxy implements AutoCloseable {
                 }
             }
         } finally {
-            // That an end has closed its connection is lost as well.
+            // A silenced connection doesn't pass on the close either.
             if (!silenced.contains(from)) {
                 from.close();
                 to.close();
@@ -93,7 +93,10 @@ final class CuttingProxy implements AutoCloseable {
         }
     }
 
-    /** Several connections may find at once that it is too much, and the last of them late. */
+    /**
+     * Breaks all connections if the limit is exceeded. Checks under the lock, because several connections may hit the
+     * limit at once, and the last of them may get here late.
+     */
     private synchronized boolean cutIfOver() throws IOException {
         boolean over = bytes.get() > limit;
         if (over) {

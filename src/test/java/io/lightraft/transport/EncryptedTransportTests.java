@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that share a secret, and others who know all but that. */
+/** Tests nodes that share a secret, and outsiders that know everything but the secret. */
 class EncryptedTransportTests {
 
     private static final String SECRET = "0123456789abcdef0123456789abcdef";

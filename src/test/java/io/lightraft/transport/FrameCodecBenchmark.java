@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import okio.Buffer;
 
-/** Prints what it costs to encode and to decode appends; a main program, no test. */
+/** Prints what it costs to encode and decode appends. This is a main program, not a test. */
 final class FrameCodecBenchmark {
 
     private FrameCodecBenchmark() {}

@@ -51,7 +51,7 @@ class HttpTransportTests {
         two.close();
     }
 
-    /** A refusal as unknown is logged as a mistake in somebody's configuration, and costs a second's pause. */
+    /** Refusing a peer as unknown is logged as a configuration mistake, and costs a pause of a second. */
     @Test
     void aPeerThatComesWhileTheTransportStartsIsPutOffAndNotCalledUnknown() throws Exception {
         TransportConfig config = TransportConfig.of("test", 1, "test", UUID.randomUUID(), 1000);
@@ -91,7 +91,7 @@ class HttpTransportTests {
                 .isEqualTo(LongStream.rangeClosed(1, 3000).toArray());
     }
 
-    /** Each holds two streams to it open, for good. */
+    /** Every other node keeps two streams to the hub open permanently. */
     @Test
     void aNodeOfALargeClusterHearsAllOthers() throws Exception {
         List<TestNode> others = new ArrayList<>();
@@ -111,7 +111,7 @@ class HttpTransportTests {
         }
     }
 
-    /** The threads that send go on, as nobody starts others. */
+    /** The sender threads must survive running out of memory, because nothing restarts them. */
     @Test
     void aStreamComesBackThoughMemoryWasShortWhenItBroke() throws Exception {
         connectBoth();
@@ -226,14 +226,14 @@ class HttpTransportTests {
     @Test
     void aSlowReceiverIsToldOfOnceAndTheQueueStaysBounded() throws Exception {
         one.close();
-        // So patient that it doesn't give the stream up meanwhile.
+        // The timeout is long enough that the sender doesn't give up the stream meanwhile.
         TransportConfig patient = TransportConfig.of(TestNode.CLUSTER, 1, "1.0", UUID.randomUUID(), 60_000);
         one = TestNode.create(TestNode.withLimits(patient, 50, 4 << 20, 64 << 20), 0, directory);
         CountDownLatch release = new CountDownLatch(1);
         two.onFrame(frame -> awaitQuietly(release));
         connectBoth();
         try {
-            // Some of it is in the sockets, at most 50 frames in the queue, the rest dropped.
+            // Some frames end up in the sockets, at most 50 in the queue, and the rest are dropped.
             for (long i = 1; i <= 3000; i++) {
                 one.transport.send(2, append(1, 2, i, 64 << 10));
             }
@@ -360,7 +360,7 @@ class HttpTransportTests {
     void afterCloseThePeersStreamsEndSoThatTheWebServerNeedNotWait() {
         connectBoth();
         one.transport.close();
-        // Its servlet ends at the next keep-alive, which the peer sees as a lost stream.
+        // The servlet ends at the next keep-alive, which the peer sees as a lost stream.
         await().atMost(Duration.ofSeconds(2)).until(() -> two.events.contains("unreachable 1"));
         await().atMost(Duration.ofSeconds(2))
                 .until(() -> streamThreads(one.port()).isEmpty());
@@ -380,7 +380,7 @@ class HttpTransportTests {
                 .toList();
     }
 
-    /** The threads of a port that are reading a stream just now. */
+    /** Returns the threads of a port that are reading a stream right now. */
     private static List<String> streamThreads(int port) {
         return Thread.getAllStackTraces().entrySet().stream()
                 .filter(thread -> thread.getKey().getName().contains("-" + port + "-exec-"))

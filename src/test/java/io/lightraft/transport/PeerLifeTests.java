@@ -59,7 +59,7 @@ class PeerLifeTests {
         await().atMost(Duration.ofSeconds(2)).until(() -> one.events.contains("dead 2"));
         await().during(Duration.ofMillis(500)).until(() -> one.count("dead 2") == 1);
         assertThat(one.events).contains("unreachable 2");
-        // Nothing is told over and over while it is down, one for each lane apart.
+        // While the peer is down, it is reported as unreachable at most once per lane.
         assertThat(one.count("unreachable 2")).isLessThanOrEqualTo(2);
     }
 
@@ -85,7 +85,7 @@ class PeerLifeTests {
         await().until(() -> one.count("dead 2") == deaths + 1);
     }
 
-    /** @return until both streams to it are up */
+    /** Restarts node 2, and returns how long it took until both streams to it were up. */
     private Duration restartTwo() throws Exception {
         List<Peer> peers = List.of(one.peer(), two.peer());
         int port = two.port();
@@ -107,7 +107,7 @@ class PeerLifeTests {
         return time;
     }
 
-    // OkHttp wraps it; the system's words are in the language of the machine.
+    // OkHttp wraps the exception, and the system's message is in the language of the machine.
     @Test
     void aClosedPortIsKnownInEveryLanguage() {
         ConnectException german = new ConnectException("Verbindungsaufbau abgelehnt");
@@ -137,20 +137,19 @@ class PeerLifeTests {
         assertThat(two.received).isEmpty();
     }
 
-    // Its socket still takes what is written, so that nothing is heard is all there is to notice.
+    // The peer's socket still accepts writes, so its silence is the only sign of trouble.
     @Test
     void aPeerThatIsNotHeardIsConnectedAnew() throws Exception {
         try (DumbPeer dumb = new DumbPeer("HTTP/1.1 100 Continue\r\n\r\n")) {
             one.start(List.of(one.peer(), new Peer(2, "127.0.0.1", dumb.port())));
             await().atMost(Duration.ofSeconds(3)).until(() -> one.count("connected 2") == 4);
             assertThat(one.count("unreachable 2")).isEqualTo(4);
-            // Less often each time, as new streams do not help a peer that can't reach us.
+            // Reconnects get rarer, as new streams do not help a peer that can't reach us.
             await().during(Duration.ofMillis(1200)).until(() -> one.count("connected 2") == 4);
         }
     }
 
-    // A stopped process: the kernel takes the connection and the head, and nobody answers.
-    /** As with a node that has another address now: it is heard, and what goes to the old one is lost. */
+    /** This happens when a node's address has changed: it is heard, but frames to its old address are lost. */
     @Test
     void aStreamToNowhereIsOpenedAnewThoughThePeerIsHeard() throws Exception {
         try (CuttingProxy way = new CuttingProxy(two.port())) {
@@ -166,6 +165,7 @@ class PeerLifeTests {
         }
     }
 
+    // As with a stopped process: the kernel accepts the connection and the stream's head, but nobody answers.
     @Test
     void aPeerThatDoesNotAnswerTheHeadIsNoConnectedPeer() throws Exception {
         try (DumbPeer dumb = new DumbPeer("")) {
@@ -175,12 +175,12 @@ class PeerLifeTests {
         }
     }
 
-    // Tomcat says it of a stream whose keep-alives came while its process was frozen.
+    // Tomcat answers 408 on a stream whose keep-alives arrived while its process was frozen.
     @Test
     void aPeerThatWaitedInVainIsConnectedAnewAtOnce() throws Exception {
         try (DumbPeer dumb = new DumbPeer("HTTP/1.1 408 \r\nContent-Length: 0\r\n\r\n")) {
             one.start(List.of(one.peer(), new Peer(2, "127.0.0.1", dumb.port())));
-            // Both lanes, every 100 ms at the latest; a second apart if it were a refusal.
+            // Both lanes reconnect at least every 100 ms. After a refusal they would wait a second.
             await().atMost(Duration.ofSeconds(10)).until(() -> dumb.sockets.size() > 40);
         }
     }
@@ -199,7 +199,7 @@ class PeerLifeTests {
                 .anyMatch(line -> line.contains(": 502"));
     }
 
-    /** Takes every connection, says one thing, or several in turn, and reads for ever. */
+    /** Accepts every connection, sends a fixed response (or several in turn), and then reads for ever. */
     private static final class DumbPeer implements AutoCloseable {
 
         private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

@@ -32,7 +32,7 @@ class RaftStreamServletTests {
 
     private static final UUID RUN_1 = new UUID(0, 1);
     private static final UUID RUN_2 = new UUID(0, 2);
-    /** A peer of whom only these tests' raw streams come. */
+    /** The peer that the raw streams of these tests claim to come from. */
     private static final Peer SENDER = new Peer(1, "127.0.0.1", 1);
 
     @TempDir
@@ -142,7 +142,7 @@ class RaftStreamServletTests {
         }
     }
 
-    // A receiver that was stopped finds both streams in its sockets when it goes on.
+    // A receiver that was paused finds both streams in its sockets when it resumes.
     @Test
     void aNewerStreamSilencesTheOlderOne() throws IOException {
         try (RawStream older = open(1, RUN_1)) {
@@ -218,7 +218,7 @@ class RaftStreamServletTests {
             assertThat(stream.status()).isEqualTo(400);
         }
         assertThat(node.received).isEmpty();
-        // It was this node that ended the stream, so that proves nothing about the peer.
+        // This node ended the stream itself, so the end proves nothing about the peer.
         assertThat(node.events).doesNotContain("dead 1");
         assertHealthy();
     }
@@ -270,7 +270,7 @@ class RaftStreamServletTests {
         try (RawStream stream = open(1, RUN_1)) {
             assertThat(stream.status()).isEqualTo(100);
             stream.chunk(heartbeat(1) + "\n");
-            // Quietly: no error page with a stack trace.
+            // The stream ends quietly, without an error page with a stack trace.
             assertThat(stream.rest()).doesNotContain("IllegalStateException");
         }
         node.onFrame(frame -> {});

@@ -106,7 +106,9 @@ public final class RandomFrames {
         return data;
     }
 
-    /** Control characters, quotes, line feeds, surrogate pairs and halves of them included. */
+    /**
+     * Returns random text that includes control characters, quotes, line feeds, surrogate pairs and lone surrogates.
+     */
     private String text() {
         StringBuilder text = new StringBuilder();
         int length = random.nextInt(40);

@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** A peer, or somebody who is none, at the level of bytes. */
+/** A client that writes a stream's raw bytes, to play a peer or a stranger. */
 final class RawStream implements AutoCloseable {
 
     private final Socket socket;
@@ -57,7 +57,7 @@ final class RawStream implements AutoCloseable {
         write(Integer.toHexString(text.length()) + "\r\n" + text + "\r\n");
     }
 
-    /** The next status line's code; 100 when the stream is taken. */
+    /** Reads the code of the next status line. It is 100 if the stream is accepted. */
     int status() throws IOException {
         String line = in.readLine();
         while (line != null && !line.startsWith("HTTP/1.1 ")) {
@@ -69,7 +69,7 @@ final class RawStream implements AutoCloseable {
         return Integer.parseInt(line.substring(9, 12));
     }
 
-    /** Whatever else comes until the other side closes. */
+    /** Reads all remaining text until the other side closes. */
     String rest() throws IOException {
         StringBuilder text = new StringBuilder();
         for (String line = in.readLine(); line != null; line = in.readLine()) {

@@ -98,7 +98,7 @@ class SnapshotTransferTests {
             proxy.cutAfter(Long.MAX_VALUE);
             sender.send(2, MESSAGE, file);
             assertThat(follower.snapshotFiles.get(0)).isEqualTo(content);
-            // Two parts had arrived; the streams of the same peer go through here as well, with a little.
+            // Two parts had already arrived. The peer's streams use the proxy too, and add a few bytes.
             assertThat(proxy.bytes())
                     .isBetween(content.length - 2L * partBytes, content.length - 2L * partBytes + 100_000);
             assertThat(proxy.connectionsWith(1 << 16)).isEqualTo(1);

@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A real transport behind a real Tomcat on 127.0.0.1, and what it told. */
+/** A real transport behind a real Tomcat on 127.0.0.1. Records all that the transport reports. */
 public final class TestNode implements AutoCloseable, FrameHandler, SnapshotReceiver {
 
     static final String CLUSTER = "test";
@@ -26,15 +26,15 @@ public final class TestNode implements AutoCloseable, FrameHandler, SnapshotRece
 
     final HttpTransport transport;
     final List<Frame> received = new CopyOnWriteArrayList<>();
-    /** "unreachable 2", "connected 2", "dead 2", in the order told. */
+    /** The reported events in order, such as "unreachable 2", "connected 2" or "dead 2". */
     final List<String> events = new CopyOnWriteArrayList<>();
 
     volatile long appliedIndex;
 
-    /** How often it fails for want of memory when it hears that a peer is gone. */
+    /** How many more times the node runs out of memory when it is told that a peer is gone. */
     volatile int shortOfMemory;
 
-    /** Snapshots that arrived whole, with what their files held. */
+    /** The snapshots that arrived complete, with the content of their files. */
     final List<Message.InstallSnapshot> snapshots = new CopyOnWriteArrayList<>();
 
     final List<byte[]> snapshotFiles = new CopyOnWriteArrayList<>();
@@ -51,7 +51,7 @@ public final class TestNode implements AutoCloseable, FrameHandler, SnapshotRece
         listener.start();
     }
 
-    /** Listens, but neither connects nor takes streams yet. */
+    /** Creates a node that listens, but neither connects nor accepts streams yet. */
     static TestNode create(TransportConfig config, int port, Path directory) throws Exception {
         return new TestNode(config, port, directory, null);
     }
@@ -82,7 +82,7 @@ public final class TestNode implements AutoCloseable, FrameHandler, SnapshotRece
                 config.lineage());
     }
 
-    /** Makes them know each other, and starts them. */
+    /** Makes the nodes each other's peers, and starts them. */
     static void connect(TestNode... nodes) {
         List<Peer> peers = List.of(nodes).stream().map(TestNode::peer).toList();
         for (TestNode node : nodes) {
@@ -103,7 +103,7 @@ public final class TestNode implements AutoCloseable, FrameHandler, SnapshotRece
         return listener.port();
     }
 
-    /** Runs on the thread that received the frame, before it is recorded. */
+    /** Sets an action that runs on the receiving thread for each frame, before the frame is recorded. */
     void onFrame(Consumer<Frame> action) {
         onFrame = action;
     }
@@ -112,7 +112,7 @@ public final class TestNode implements AutoCloseable, FrameHandler, SnapshotRece
         return events.stream().filter(event::equals).count();
     }
 
-    /** As a killed process: sockets go, without a word. */
+    /** Closes the sockets without a goodbye, like a killed process. */
     void die() {
         transport.close();
         listener.close();

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What nodes say to each other: the heads of streams and of snapshots' parts, and a line of each kind. */
+/** The wire format between nodes: the heads of streams and of snapshot parts, and one line of each kind. */
 class WireFormatTests {
 
     private static final UUID RUN = new UUID(0x0102030405060708L, 0x1112131415161718L);

@@ -23,7 +23,7 @@ class BranchTests {
         return new Branch(FOLDER, List.of(pieces), copies, List.of(), 0);
     }
 
-    /** As a new leader writes them. */
+    /** A new leader writes an entry that has no timestamp. */
     @Test
     void entriesWithoutAClockHideNoWriteBefore() {
         Branch branch = branch(List.of(copy(1, 100)), piece(2, 5, 200), piece(6, 6, 0));

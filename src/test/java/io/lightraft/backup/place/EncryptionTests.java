@@ -54,7 +54,7 @@ class EncryptionTests {
     @Test
     void takesAKeyAsItIsMadeAndCopied() throws IOException {
         byte[] bytes = random(32);
-        bytes[0] = (byte) 0xFF; // so it is no text
+        bytes[0] = (byte) 0xFF; // so that it is not text
         bytes[31] = '\n';
         for (byte[] key : List.of(
                 KEY.getBytes(UTF_8),
@@ -124,7 +124,7 @@ class EncryptionTests {
                 .hasMessageContaining("log/2 in " + folder + " is damaged or has been given another name");
     }
 
-    /** Frames that are missing, doubled or exchanged are damage, too. */
+    /** Missing, duplicated or swapped frames count as damage, too. */
     @Test
     void givesNothingThatIsDamaged() throws IOException {
         byte[] body = random(3 * FRAME);
@@ -148,7 +148,7 @@ class EncryptionTests {
         assertDamaged("exchanged", exchanged, body);
     }
 
-    /** What is given out before the damage is right. */
+    /** Checks that reading fails, and that the bytes returned before the damage are correct. */
     private void assertDamaged(String how, byte[] stored, byte[] body) throws IOException {
         Files.write(folder.resolve("piece"), stored);
         assertThatThrownBy(() -> {

@@ -115,7 +115,7 @@ class FolderTests {
         assertThat(place.list("")).containsExactly(new FileInfo("log/1", 5));
     }
 
-    /** Synology's puts files into folders named @eaDir. */
+    /** Synology's file server puts files into folders named @eaDir. */
     @Test
     void isWrittenToWhereAFileServerKeepsFoldersOfItsOwn() throws IOException {
         Path theirs = Files.createDirectories(directory.resolve(Folder.UNFINISHED + "/@eaDir"));
@@ -183,7 +183,7 @@ class FolderTests {
                 () -> place.list(""), () -> place.read("log/1"), () -> write(place, "log/1"), () -> place.delete("a"));
     }
 
-    /** What is written are the bytes of the name. */
+    /** Writes a file whose content is its own name. */
     private static void write(Place place, String name) throws IOException {
         place.write(name, out -> out.write(name.getBytes(UTF_8)));
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What every kind of place does alike. */
+/** Tests the behaviour that all kinds of place share. */
 @ParameterizedClass
 @EnumSource
 class PlaceTests {
@@ -59,7 +59,7 @@ class PlaceTests {
             }
         };
 
-        /** What is stored in more than one go. */
+        /** A size that this kind of place stores in more than one part. */
         private final int large;
 
         Kind(int large) {
@@ -168,7 +168,7 @@ class PlaceTests {
 
         for (int bytes : new int[] {0, 10, 100_000}) {
             assertThatThrownBy(() -> place.write("a", out -> {
-                        try (GZIPOutputStream packed = new GZIPOutputStream(out)) { // which closes it
+                        try (GZIPOutputStream packed = new GZIPOutputStream(out)) { // closes out too
                             packed.write(random(bytes));
                             throw cancelled;
                         }

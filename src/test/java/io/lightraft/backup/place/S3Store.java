@@ -9,7 +9,7 @@ import org.gaul.s3proxy.S3Proxy;
 import org.gaul.s3proxy.auth.AuthenticationType;
 import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
 
-/** A store in this JVM, with one bucket, that checks signatures and keeps all in memory. */
+/** An S3 store in this JVM, with one bucket. It checks signatures and keeps everything in memory. */
 public final class S3Store implements AutoCloseable {
 
     public static final String BUCKET = "backups";
@@ -38,12 +38,12 @@ public final class S3Store implements AutoCloseable {
         return new S3Store(server);
     }
 
-    /** What is below a prefix in its bucket. */
+    /** Opens the place below a prefix in the store's bucket. */
     public Place open(String prefix) throws IOException {
         return Places.open(new PlaceSettings("s3://" + BUCKET + "/" + prefix, endpoint(), null, null), environment());
     }
 
-    /** The variables that a process has to have to reach it, and no other. */
+    /** Returns the environment variables that make a process use this store, and no other. */
     public Map<String, String> environment() {
         return Map.of("AWS_ACCESS_KEY_ID", KEY_ID, "AWS_SECRET_ACCESS_KEY", SECRET, "AWS_ENDPOINT_URL", endpoint());
     }

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A backup that an earlier release has made, in {@code src/test/resources/formats/backup-1}, with the key beside it. {@link
- * #main} has written it; a newer format gets a folder of its own.
+ * Reads a backup made by an earlier release. It is in {@code src/test/resources/formats/backup-1}, with its key beside
+ * it. {@link #main} wrote it. A newer format gets a folder of its own.
  */
 class BackupFormatTests {
 
@@ -83,7 +83,7 @@ class BackupFormatTests {
         return rows.toString();
     }
 
-    /** Writes the files for the present format; to be given a folder that is empty but for the key. */
+    /** Writes a backup in the current format. Pass a folder that holds only the key. */
     public static void main(String[] arguments) throws IOException {
         Path scratch = Files.createTempDirectory("backup-");
         try (SavedCluster cluster = new SavedCluster(scratch);

@@ -26,7 +26,7 @@ class ClonedClustersTests {
 
     private int files;
 
-    /** How many were restored. */
+    /** How many points in time were restored. */
     private int moments;
 
     private String restored(SavedCluster cluster, Branch branch, Target target) throws IOException {
@@ -90,7 +90,7 @@ class ClonedClustersTests {
                         .index();
                 for (Map.Entry<Long, String> moment : contents.get(one).entrySet()) {
                     if (moment.getKey() < begins) {
-                        continue; // lies in the folder of another one, which had gone on from theirs
+                        continue; // saved in the folder of another cluster, which continued their shared history
                     }
                     moments++;
                     assertThat(restored(one, branch, Target.index(moment.getKey())))

@@ -60,7 +60,7 @@ class RestoreTests {
         return new Restore(cluster.place, BackupOrigin.here("", ""), RestoreProgress.NONE).run(null, target, file);
     }
 
-    /** Wherever leaders change, pieces are cut and copies are made. */
+    /** A restore must be right no matter where leaders change, pieces end and copies are made. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void anyMomentGivesWhatTheClusterHadThen(long seed) throws IOException {
@@ -101,7 +101,10 @@ class RestoreTests {
         }
     }
 
-    /** A copy comes before its log. Where all nodes end in between, the next leader goes on behind the log that is there. */
+    /**
+     * A copy is saved before its log. If all nodes stop in between, the next leader continues from the end of the saved
+     * log.
+     */
     @Test
     void aCopyWhoseLogNeverCameIsInTheWayOfNothing() throws IOException {
         cluster.write("INSERT INTO t(b) VALUES('first')");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With the process that does the work beside a node. */
+/** Tests making copies with the real helper process that runs beside a node. */
 @Tag("thorough")
 class CopyMakerTests {
 

@@ -45,11 +45,11 @@ class LogSaverTests {
         cluster.close();
     }
 
-    /** Nothing is there of it, so nobody has to find it. */
+    /** A failed first try leaves nothing in the backup, so no later leader needs to find it. */
     @Test
     void aFirstTryThatFailedLeavesNoAlarm() throws IOException {
         for (boolean isSameLeader : List.of(true, false)) {
-            Path obstacle = Files.createFile(directory.resolve("backup/.unfinished")); // it can be read only
+            Path obstacle = Files.createFile(directory.resolve("backup/.unfinished")); // makes the backup read-only
             LogSaver saver = cluster.saver();
             saver.beginWith(new EmptyState(directory, ClusterLimits.DEFAULT));
             assertThatThrownBy(saver::save).hasMessageContaining("can't be written");
@@ -101,7 +101,7 @@ class LogSaverTests {
         }
     }
 
-    /** Both end with the entry of a new term, which has nothing by which to tell them apart. */
+    /** Both histories end with the empty entry of a new term, which has nothing to tell them apart by. */
     @Test
     void aHistoryIsNotKnownByAnEntryWithoutACommand() throws IOException {
         LogSaver before = cluster.saver();
@@ -170,7 +170,7 @@ class LogSaverTests {
         }
     }
 
-    /** The place was away for so long that the log was dropped. */
+    /** The place was unreachable for so long that unsaved entries were dropped from the log. */
     @Test
     void aGapInTheLogBeginsABranch() throws IOException {
         LogSaver saver = cluster.saver();
@@ -188,7 +188,7 @@ class LogSaverTests {
         assertThat(saver.progress().warning()).isNull();
     }
 
-    /** Who runs the log again would run into it again. */
+    /** A restore that replayed such an entry would fail on it again. */
     @Test
     void entriesThatNoNodeCouldApplyAreNeverSaved() throws IOException {
         LogSaver saver = cluster.saver();
@@ -255,7 +255,7 @@ class LogSaverTests {
         }
     }
 
-    /** A whole cluster that starts anew can't know whether it is the only one with these data. */
+    /** After all its nodes restart, a cluster can't know whether it is the only one with this data. */
     @Test
     void afterARestartItGoesOnInAFolderOfItsOwn() throws IOException {
         LogSaver before = cluster.saver();
@@ -272,7 +272,7 @@ class LogSaverTests {
         assertThat(next.progress().warning()).isNull();
     }
 
-    /** Nobody has written anything since the disks were copied, so there is nothing by which to tell them apart. */
+    /** Nothing was written since the disks were copied, so the two clusters' logs can't be told apart. */
     @Test
     void aCopyOfTheDisksHasAFolderOfItsOwnHoweverIdleBothWere() throws IOException {
         LogSaver saver = cluster.saver();
@@ -300,7 +300,7 @@ class LogSaverTests {
         }
     }
 
-    /** All machines may be lost before there is a copy of the state. */
+    /** All machines may be lost before the first copy of the state is made. */
     @Test
     void theBackupOfANewClusterBeginsWithItsFirstWrite() throws IOException {
         try (SavedCluster young = new SavedCluster(directory.resolve("2"), "young", directory.resolve("backup"))) {
@@ -320,7 +320,7 @@ class LogSaverTests {
         }
     }
 
-    /** {@code to = "backup"} on three machines is three folders, and each has a part of the backup. */
+    /** {@code to = "backup"} on three machines means three folders, each with only a part of the backup. */
     @Test
     void aPlaceOfEachNodesOwnIsNoticed() throws IOException {
         cluster.saver().save();

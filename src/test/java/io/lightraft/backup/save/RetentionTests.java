@@ -25,7 +25,10 @@ class RetentionTests {
     private static final String OLD = "20261101T000000Z-00000001";
     private static final String NEW = "20270201T000000Z-00000002";
 
-    /** Entry N is of hour N; pieces of up to a day, which may overlap, and copies at most a week apart. */
+    /**
+     * Makes a random branch in which entry N was written in hour N. Pieces span up to a day and may overlap. Copies are
+     * at most a week apart.
+     */
     private static Branch branch(Random random, int hours) {
         List<PieceName> pieces = new ArrayList<>();
         for (int first = 1; first <= hours; ) {
@@ -102,7 +105,7 @@ class RetentionTests {
         assertThat(kept.copies()).hasSizeBetween(4, 6);
     }
 
-    /** Two nodes lead by turns, and one of them has a clock that is a month behind: each turn makes a copy. */
+    /** Two nodes take turns as leader, and the clock of one is a month behind. Each turn makes a copy. */
     @Test
     void aLeaderWhoseClockIsBehindDeletesNothingOfTheLastMonth() {
         List<CopyName> copies = new ArrayList<>();

@@ -57,13 +57,13 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
     private long dropped = FIRST - 1;
     private final Path backup;
 
-    /** The last one that led, of which all nodes have heard. */
+    /** The saver of the last leader, which all nodes have heard from. */
     private @Nullable LogSaver leader;
 
-    /** Its clock, for who has it saved and for what is written. */
+    /** The cluster's clock, used by its savers and for its writes. */
     public Instant now = Instant.ofEpochMilli(FIRST_MILLIS);
 
-    /** Entries that did something else than what stands in the log. */
+    /** The indexes of entries whose effect differs from what the log says. */
     final NavigableSet<Long> altered = new TreeSet<>();
 
     public String sqlite = DetachedState.sqliteRelease();
@@ -81,7 +81,7 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
         state.bootstrap(new AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L))));
     }
 
-    /** One that has a copy of its disks, and goes on by itself. */
+    /** Returns a cluster that starts from a copy of this cluster's disks, and continues independently. */
     public SavedCluster cloned(Path toDirectory) throws IOException {
         SavedCluster clone = new SavedCluster(toDirectory, name, backup);
         for (Entry entry : entries) {
@@ -92,12 +92,12 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
         return clone;
     }
 
-    /** All processes end, and others are started. */
+    /** Simulates a restart of all processes. */
     public void restart() {
         leader = null;
     }
 
-    /** @return the index of the write */
+    /** Writes statements, and returns the index of their entry. */
     public long write(String... sql) {
         return write(1, sql);
     }
@@ -106,15 +106,15 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
         return append(term, new Command.Write(Stream.of(sql).map(Statement::of).toList(), Mode.EACH));
     }
 
-    /** Somebody has the nodes compare their content. */
+    /** Appends the command that makes the nodes compare their content. */
     public void verify() {
         append(1, new Command.HashContent());
     }
 
     /**
-     * Puts a SQLite file in the place of all there is, in parts, as the leader does.
+     * Replaces the whole database with a SQLite file, in parts, as the leader does.
      *
-     * @param halfway done between two parts
+     * @param halfway runs between two parts
      */
     public void load(Path database, IoStep halfway) throws IOException {
         ByteArrayOutputStream load = new ByteArrayOutputStream();
@@ -148,7 +148,7 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
         state.apply(List.of(CommittedEntry.of(entry, entry.data().length == 0)));
     }
 
-    /** What a new leader begins its term with. */
+    /** Appends the empty entry with which a new leader begins its term. */
     public void writeNothing(long term) {
         append(Entry.normal(term, appliedIndex() + 1, new byte[0]));
     }
@@ -174,7 +174,7 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
         return new BackupOrigin(name, state.lineage(), "1", sqlite);
     }
 
-    /** Adds a copy of the state as it is, to the folder in which a branch ends. */
+    /** Adds a copy of the current state to the folder in which a branch ends. */
     public CopyName copy(Branch branch) throws IOException {
         return copy(branch.folder().toString());
     }
@@ -193,7 +193,7 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
     public Branch save() throws IOException {
         LogSaver saver = saver();
         saver.save();
-        if (saver.progress() == null) { // it waits for what a leader before has saved
+        if (saver.progress() == null) { // the saver is waiting for what an earlier leader saved
             now = now.plusSeconds(11);
             saver.save();
         }
@@ -205,7 +205,7 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
         return branch;
     }
 
-    /** What its users see now. */
+    /** Returns a hash of the content that the cluster's users see now. */
     public String content() throws IOException {
         Path file = directory.resolve("content-" + random.nextLong());
         state.copyTo(file);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a leader does second by second, with the copies made at once. */
+/** Tests what a leader does for the backup, second by second. Copies are made instantly here. */
 class SavingLeaderTests {
 
     private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -96,7 +96,7 @@ class SavingLeaderTests {
         return new SavingLeader(of.place, options, of::origin, work, of.saver(), copies);
     }
 
-    /** Does what a second brings, and makes the copy that is ordered. */
+    /** Advances the clock, runs the leader's once-a-second work, and makes the copy that it orders. */
     private void pass(Duration time) throws IOException {
         cluster.now = cluster.now.plus(time);
         leader.saveAndCopy(cluster.now, cluster.appliedIndex(), ALONE, report);
@@ -139,7 +139,7 @@ class SavingLeaderTests {
         assertThat(branch(saving()).newestCopy()).isPresent();
     }
 
-    /** Else it would be called saved, though no restore could begin with it. */
+    /** Otherwise the branch would be reported as saved, though no restore could start from it. */
     @Test
     void untilABranchHasItsFirstCopyThatIsSaid() throws IOException {
         pass(Duration.ZERO);
@@ -206,7 +206,7 @@ class SavingLeaderTests {
                 .satisfies(range -> assertThat(range.lastIndex()).isEqualTo(cluster.appliedIndex()));
     }
 
-    /** The leader's clock is of 2030 for a quarter of an hour, until somebody sets it right. */
+    /** The leader's clock says 2030 for a quarter of an hour, until somebody corrects it. */
     @Test
     void aClockThatWasWrongForAMomentIsInTheWayOfNoRestoreLater() throws IOException {
         useForDays(25);
@@ -238,7 +238,7 @@ class SavingLeaderTests {
         }
     }
 
-    /** The index that a restore gives. */
+    /** Restores to a target, and returns the index reached. */
     private long restored(Target target) throws IOException {
         Path file = directory.resolve("restored");
         DatabaseCopies.delete(file);
@@ -247,7 +247,7 @@ class SavingLeaderTests {
                 .index();
     }
 
-    /** A restore is tried up to there, and would lack the end. */
+    /** A new copy is checked by a trial restore up to its index, which would otherwise lack the end of the log. */
     @Test
     void theLogUpToANewCopyIsSavedWithoutWaiting() throws IOException {
         pass(Duration.ZERO);
@@ -317,7 +317,7 @@ class SavingLeaderTests {
         assertThat(List.of(newest)).doesNotContain(branch.newestCopy().orElseThrow());
     }
 
-    /** It has written nothing since, so all of it is in the backup of the other. */
+    /** The idle cluster has written nothing since its disks were copied, so the clone's backup holds all of its log. */
     @Test
     void anIdleClusterWhoseDisksWereCopiedIsToldApartFromTheCopy() throws IOException {
         pass(Duration.ZERO);

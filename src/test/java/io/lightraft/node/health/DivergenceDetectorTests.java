@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** When a node goes into quarantine, and when there is only an alarm. */
+/** Tests when a node that differs goes into quarantine, and when there is only an alarm. */
 class DivergenceDetectorTests {
 
     private static final String ENGINE = "3.53 amd64";

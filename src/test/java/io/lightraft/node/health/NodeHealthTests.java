@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A tick takes a day here. */
+/** In these tests one tick stands for a day. */
 class NodeHealthTests {
 
     private static final int DAY_MILLIS = (int) Duration.ofDays(1).toMillis();

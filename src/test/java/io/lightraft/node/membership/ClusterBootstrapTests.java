@@ -143,7 +143,7 @@ class ClusterBootstrapTests {
         write(cluster, cluster.leader(), "a");
     }
 
-    /** A majority of the disks was emptied while the node that has all data restarts. */
+    /** A majority of the disks are wiped while the node that has all the data restarts. */
     @Test
     void anEmptiedMajorityWaitsForTheNodeThatHasTheDataAndBeginsNothingBesideIt() {
         for (long seed : Seeds.upTo(20)) {
@@ -192,7 +192,10 @@ class ClusterBootstrapTests {
         assertThatThrownBy(read::join).hasMessageContaining(without);
     }
 
-    /** During a rolling upgrade: the release before begins with a majority that has waited for ten election timeouts. */
+    /**
+     * This can happen in a rolling upgrade: the previous release bootstraps once a majority has waited for ten election
+     * timeouts.
+     */
     @Test
     void aNodeOfTheReleaseBeforeThatBeginsByWaitingGetsNoFurtherThanItsBeginning() {
         SimulatedCluster cluster = SimulatedCluster.blank(3, 5);
@@ -307,7 +310,11 @@ class ClusterBootstrapTests {
         nodes.forEach(node -> assertThat(node.state).containsExactly("acknowledged"));
     }
 
-    /** @return the leader and the follower that has the write, both down; then the one that was cut off, which runs */
+    /**
+     * Gets a write acknowledged while one follower is cut off.
+     *
+     * @return the leader and the follower that has the write, both down; then the other follower, which is running
+     */
     private static List<Node> acknowledgedByLeaderAndOneFollower(SimulatedCluster cluster) {
         Node leader = cluster.leader();
         Node with = cluster.follower();

@@ -35,7 +35,7 @@ class FileComparisonTests {
         assertThat(output).containsOnlyOnce("node 2 is in the file and no member");
     }
 
-    /** Within an application, nodes are added one after another by themselves. */
+    /** Embedded nodes are added automatically, one after another, so a brief difference is normal. */
     @Test
     void whatIsSettledSoonIsNot(CapturedOutput output) {
         ticks(TIMEOUT_TICKS - 1);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A change that leaves too few voters could never be taken back. */
+/** A membership change that leaves too few voters could never be undone. */
 class KeptMajorityTests {
 
     private static final int TIMEOUT = 1000;

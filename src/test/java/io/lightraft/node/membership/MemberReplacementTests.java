@@ -26,7 +26,7 @@ class MemberReplacementTests {
     private Node spare;
     private Node old;
 
-    /** Three voters, of which {@code old} is to go, and a fourth node that is no member any more. */
+    /** Sets up three voters, of which {@code old} is to be replaced, and a fourth node that is no longer a member. */
     @BeforeEach
     void takeOneOut() {
         leader = cluster.leader();

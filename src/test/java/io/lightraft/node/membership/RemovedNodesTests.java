@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** A removed node that does not know it is told when it asks for a vote. Node 1 of three has applied 4 entries. */
+/**
+ * A node that doesn't know it was removed is told so when it asks for a vote. In these tests node 1 of three has
+ * applied 4 entries.
+ */
 class RemovedNodesTests {
 
     private final List<String> sent = new ArrayList<>();
@@ -80,7 +83,7 @@ class RemovedNodesTests {
         assertThat(sent).containsExactly("removed", "member");
     }
 
-    /** It gets a copy of a state first in which it is no member yet. */
+    /** A joining node first gets a snapshot in which it is not a member yet. */
     @Test
     void aNodeThatIsBeingAddedWasNotRemoved() {
         RemovedNodes added = new RemovedNodes(raftWith(4, List.of(2L, 3L)), () -> admittedBy, effects);

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node does at an entry that it doesn't get through, over its restarts; with the files in which it stands. */
+/** Tests what a node does, across restarts, about an entry that it fails to apply. Uses the real attempt files. */
 class EntryAttemptsTests {
 
     @TempDir
     Path directory;
 
-    /** A process of the node, with a log that ends at this index. */
+    /** Simulates a start of the node's process, with a log that ends at {@code logEnd}. */
     private EntryAttempts start(long logEnd, String boot) throws IOException {
         return new EntryAttempts(new AttemptFiles(SnapshotFiles.open(directory), logEnd, boot), logEnd);
     }
@@ -72,7 +72,7 @@ class EntryAttemptsTests {
         assertThat(start(12, "boot").isAlone(17)).isTrue();
     }
 
-    /** The others rely on it for good. */
+    /** The other nodes rely for ever on a node's promise to give up an entry. */
     @Test
     void aPromiseIsKeptWhereAnEarlierEntryFailsForGood() throws IOException {
         EntryAttempts attempts = start(10, "boot");
@@ -115,7 +115,7 @@ class EntryAttemptsTests {
         }
     }
 
-    /** Nothing closes the attempts when a node within an application stops. */
+    /** Nothing closes the attempt files when an embedded node stops. */
     @Test
     void noFileIsKeptOpenBetweenAttempts() throws IOException {
         EntryAttempts attempts = start(10, "boot");

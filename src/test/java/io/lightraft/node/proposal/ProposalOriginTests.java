@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-/** The origin's side: what it may say of a command, and when. */
+/** The origin's side: what it may report as a command's fate, and when. */
 class ProposalOriginTests {
 
     private static final UUID SELF = new UUID(0, 1);
@@ -70,7 +70,7 @@ class ProposalOriginTests {
         assertFailed(write, ReplicaException.Busy.class);
     }
 
-    // A leader whose disk is full hands over at once.
+    // A leader whose disk is full hands leadership over at once.
     @Test
     void aRefusalNamesTheNodeThatRefused() {
         CompletableFuture<String> write = propose("a");
@@ -256,7 +256,7 @@ class ProposalOriginTests {
         for (int i = 0; i <= 64; i++) {
             origin.resendIfStuck(0);
         }
-        // After 1, 2, 4, 8, 16, 32, 48 and 64 times.
+        // Resent after 1, 2, 4, 8, 16, 32, 48 and 64 checks.
         assertThat(sent).hasSize(8);
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Who may write, on the leader, while transactions hold the write lock one after another. */
+/** Tests which writes the leader lets through while transactions hold the write lock one after another. */
 class WriteQueueTests {
 
     private static final UUID SOURCE = new UUID(0, 1);
@@ -62,7 +62,7 @@ class WriteQueueTests {
         assertThat(granted).isDone();
     }
 
-    // It may have heard of a newer term before this, in the same turn of the loop.
+    // The node may have learned of a newer term earlier in the same turn of the loop.
     @Test
     void nothingIsGrantedOrAppendedOnceThisNodeLeadsNoMore() {
         send(SOURCE, 1, "a");
@@ -95,7 +95,7 @@ class WriteQueueTests {
         assertThat(log).endsWith("c");
     }
 
-    // Behind it in the log their fate would be unknown when their deadline comes.
+    // If other writes were appended right after the commit, their fate would be unknown when their deadline comes.
     @Test
     void othersWaitUntilWhatATransactionCommittedIsApplied() {
         QueuedWriteLock<String> lock = request(new CompletableFuture<>());

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** One question for all that wait, asked again until there is an answer. */
+/** All waiting reads share one request for a read point, which is repeated until it is answered. */
 class LinearizableReadsTests {
 
     private final List<String> asked = new ArrayList<>();

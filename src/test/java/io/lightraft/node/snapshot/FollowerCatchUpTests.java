@@ -77,7 +77,7 @@ class FollowerCatchUpTests {
         assertThat(leader.keptLogIndex).isEqualTo(Long.MAX_VALUE);
     }
 
-    /** The follower gets the snapshot, but its disk hangs. */
+    /** Starts the follower so that it gets the snapshot, but its disk hangs. */
     private void startWithASlowDisk() {
         follower.start();
         for (int tick = 0; tick < 500 && leader.snapshotsSent == 0; tick++) {

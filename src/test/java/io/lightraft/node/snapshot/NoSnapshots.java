@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** For replicas whose tests need no snapshots: the state has no file. */
+/** A state without a file, for replicas whose tests need no snapshots. */
 public final class NoSnapshots implements StateFile {
 
     private NoSnapshots() {}
@@ -43,7 +43,7 @@ public final class NoSnapshots implements StateFile {
         throw new IOException("this state has no file");
     }
 
-    /** As on a disk that is full before all is written. */
+    /** Fails partway through, like a write to a disk that fills up. */
     @Override
     public long rewriteTo(Path target) throws IOException {
         Files.write(target, new byte[1000]);

@@ -101,13 +101,13 @@ class SnapshotInstallerTests {
             assertThat(reopened.marker()).isEmpty();
             StateLogMismatchException.check(applied, log);
         }
-        // And once more: nothing of it is left to be done.
+        // A second start finds nothing left to do.
         try (SqliteStateMachine state = state("follower")) {
             assertThat(state.applied().index()).isEqualTo(last == Step.RECEIVED ? OLD_INDEX : SNAPSHOT.index());
         }
     }
 
-    /** Runs an installation up to a step, with what the process would leave open closed by the system. */
+    /** Runs an installation up to a step. Then closes what is open, as the system does when a process dies. */
     private void die(Step last, SnapshotFiles files) throws Exception {
         if (last == Step.RECEIVED) {
             return;

@@ -180,7 +180,7 @@ class SnapshotsTests {
         assertThat(snapshots.oldestInUse()).isEqualTo(index);
     }
 
-    // Its pages may have rotted on this node's disk.
+    // The snapshot's pages may have been corrupted on the leader's own disk.
     @Test
     void aSnapshotThatAFollowerFoundDamagedIsNotSentAgain() throws Exception {
         write(2, 20);
@@ -200,7 +200,7 @@ class SnapshotsTests {
         };
         snapshots.wanted();
         snapshots.heal(1, 2, 1, 1);
-        assertThat(snapshots.take()).failsWithin(30, TimeUnit.SECONDS); // behind the two
+        assertThat(snapshots.take()).failsWithin(30, TimeUnit.SECONDS); // runs after the two requests above
         duringCopy = () -> {};
 
         assertThat(snapshots.oldestInUse()).isEqualTo(Long.MAX_VALUE);

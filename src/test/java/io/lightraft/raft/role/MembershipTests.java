@@ -44,7 +44,7 @@ class MembershipTests {
         assertThat(cluster.node(1).applied()).containsExactly("a");
     }
 
-    /** It was made for another node. No new one is made while the log has the entries behind it. */
+    /** The snapshot was made for another node. No new one is made while the log still has the entries after it. */
     @Test
     void aNewVoterIsCaughtUpBySnapshotThatWasMadeBeforeItWasAdded() {
         TestCluster cluster = TestCluster.of(1);
@@ -285,7 +285,10 @@ class MembershipTests {
                 .hasMessageContaining("format version 9, which is not known to this release");
     }
 
-    /** With a longer log than the voters that are left it would refuse them its vote, which they may still need. */
+    /**
+     * Otherwise the removed leader would have a longer log than the remaining voters, and refuse them its vote, which
+     * they may still need.
+     */
     @Test
     void nothingComesBehindALeadersOwnRemoval() {
         TestCluster cluster = TestCluster.of(2);
@@ -317,7 +320,7 @@ class MembershipTests {
                 .isEqualTo(Outcome.DROPPED_LEAVING);
     }
 
-    /** It appends the empty entry of its term, to find out what is committed, and then nothing more. */
+    /** The leader appends the empty entry of its term, to find out what is committed, and then nothing more. */
     @Test
     void aLeaderWithItsOwnRemovalInItsLogAppendsOnlyTheEntryOfItsTerm() {
         TestCluster cluster = TestCluster.of(3);
@@ -342,7 +345,7 @@ class MembershipTests {
         assertThat(cluster.raft(2).lastIndex()).isEqualTo(own);
     }
 
-    /** The leader lost the end of its log, which was not on its disk yet. The removed node has it, but can't lead. */
+    /** The leader lost the unsynced end of its log. The removed node has those entries, but can't lead. */
     @Test
     void aCandidateThatNeedsARemovedNodesVoteLearnsOfTheRemoval() {
         TestCluster cluster = TestCluster.of(2);
@@ -368,7 +371,10 @@ class MembershipTests {
         assertThat(cluster.node(1).membership()).isEqualTo(voters(1L));
     }
 
-    /** It could win by the votes of a configuration that is over, and even be no member by then. */
+    /**
+     * Otherwise the candidate could win with the votes of an outdated configuration, even when it is no longer a
+     * member.
+     */
     @Test
     void aCampaignEndsWhenTheCandidateLearnsOfACommittedChange() {
         TestCluster cluster = TestCluster.of(3);

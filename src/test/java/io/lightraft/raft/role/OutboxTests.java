@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class OutboxTests {
 
-    /** A new kind goes out at once unless {@link Outbox} names it. If it is a promise, a crash could then break it. */
+    /**
+     * A new kind of message is sent at once unless {@link Outbox} lists it. If the message makes a promise, a crash
+     * could then break that promise.
+     */
     @Test
     void eachKindOfMessageEitherWaitsForTheDiskOrIsKnownToPromiseNothing() {
         Outbox outbox = new Outbox(RaftConfig.production(1, 10, 1, 0, ConfState.EMPTY, 1));

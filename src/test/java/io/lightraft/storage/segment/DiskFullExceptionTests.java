@@ -9,10 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** A full disk is known by the words of the C library, which speaks the language of the process. */
+/** A full disk is recognized by the C library's error message, which depends on the locale of the process. */
 class DiskFullExceptionTests {
 
-    /** Meets a full disk and says what it was told. */
+    /** A program that writes to a full disk and prints the error it gets. */
     public static final class FullDisk {
 
         private FullDisk() {}

@@ -42,7 +42,7 @@ class FrameCodecTests {
         }
     }
 
-    /** But for those that a core exchanges with the workers of its own node. */
+    /** The only exceptions are the messages that a core exchanges with the workers of its own node. */
     @Test
     void everyKindOfFrameAndMessageTravels() {
         RandomFrames frames = new RandomFrames(1);
@@ -83,7 +83,7 @@ class FrameCodecTests {
         assertThat(decode(encode(frame))).isEqualTo(frame);
     }
 
-    /** Several copies at once of what a large transaction wrote were more than a small node has. */
+    /** Holding several copies of a large transaction's entry at once took more memory than a small node has. */
     @Test
     void anEntryOfManyMegabytesTakesLittleMoreMemoryThanItself() throws ProtocolException {
         byte[] data = new byte[20 << 20];

@@ -49,7 +49,10 @@ class FrameQueueTests {
         assertThat(taken.get(10, TimeUnit.SECONDS)).isNull();
     }
 
-    /** A new kind counts as small and takes the control lane unless {@link FrameQueue} and {@link Lane} name it. */
+    /**
+     * A new kind of frame counts as small and takes the control lane unless {@link FrameQueue} and {@link Lane} list
+     * it.
+     */
     @Test
     void eachKindOfFrameHasItsLaneAndItsDataCountsAgainstTheBound() {
         Set<Class<?>> neverSent = Set.of(

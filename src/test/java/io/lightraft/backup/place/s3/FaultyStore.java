@@ -20,14 +20,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Answers as it is told to, one request after another; the last answer is given again and again. */
+/** A fake S3 store that gives scripted answers, one per request. The last answer is repeated for ever. */
 final class FaultyStore implements AutoCloseable {
 
     interface Answer {
         void give(HttpExchange exchange) throws IOException;
     }
 
-    /** @param body its length, as its bytes don't matter */
+    /**
+     * A request that the store received.
+     *
+     * @param body the length of the body, as its bytes don't matter
+     */
     record ReceivedRequest(String request, Map<String, String> headers, int body) {}
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -74,7 +78,7 @@ final class FaultyStore implements AutoCloseable {
         };
     }
 
-    /** What is asked for of a body, but hangs up after some bytes. */
+    /** Returns an answer that sends the requested range of a body, but hangs up after some bytes. */
     static Answer cut(byte[] body, int after) {
         return exchange -> {
             String range = exchange.getRequestHeaders().getFirst("Range");
@@ -99,7 +103,7 @@ final class FaultyStore implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** With pauses that nobody notices. */
+    /** Opens a place in this store, with negligible pauses between retries. */
     S3Place open(Map<String, String> environment) throws IOException {
         S3Address address = S3Address.of(new PlaceSettings("s3://shop/a", endpoint(), "eu-north-1", null), environment);
         return new S3Place(address, new S3Client(address, new AwsKeys(environment), Duration.ofNanos(1)));

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only how things are called. Nothing here is sent to anybody. */
+/** Tests only how addresses are built. Nothing here sends a request. */
 class S3AddressTests {
 
     @ParameterizedTest

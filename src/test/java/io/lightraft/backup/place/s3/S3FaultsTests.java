@@ -340,7 +340,7 @@ class S3FaultsTests {
                         ended.countDown();
                     }
                 });
-                silent.accept().getInputStream().read(); // so it waits for the answer
+                silent.accept().getInputStream().read(); // now the client waits for the answer
 
                 if (interrupts) {
                     call.cancel(true);
@@ -355,7 +355,7 @@ class S3FaultsTests {
         }
     }
 
-    /** Stores take 10,000 parts, and up to 5 GiB in each. */
+    /** Stores accept at most 10,000 parts, of up to 5 GiB each. */
     @Test
     void areNotMadeByTheSizeOfAPiece() {
         long sent = 0;

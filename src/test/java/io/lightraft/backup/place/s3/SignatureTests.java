@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The examples in Amazon's reference of S3, "Authenticating Requests (AWS Signature Version 4)". */
+/** Checks the examples in Amazon's S3 reference, "Authenticating Requests (AWS Signature Version 4)". */
 class SignatureTests {
 
     private static final AwsKeys.Key KEY =
