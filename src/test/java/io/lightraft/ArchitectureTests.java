@@ -29,19 +29,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The arrows between the packages, as ARCHITECTURE.md draws them. */
+/** Checks the dependencies between packages against ARCHITECTURE.md. */
 @AnalyzeClasses(packages = "io.lightraft", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTests {
 
     private static final String PROJECT = "io.lightraft";
     private static final String ROOT = PROJECT + ".";
 
-    /** All may know them but the Raft core, which gives no advice and has ids of its own. */
+    /** Packages that every other package may use, except the Raft core, which gives no advice and has its own ids. */
     private static final Set<String> COMMON = Set.of("advice", "id");
 
     private static final Set<String> KNOW_NO_COMMON = Set.of("raft", "id");
 
-    /** What the classes of a package, and of those within it, may know of the others. */
+    /** For each package and its subpackages, the other packages that they may depend on. */
     private static final Map<String, Set<String>> KNOWN = Map.ofEntries(
             entry("advice", Set.of("id")),
             entry("id", Set.of()),
@@ -63,7 +63,7 @@ class ArchitectureTests {
             entry("jdbc", Set.of()),
             entry("config", Set.of("node", "sql", "tls", "backup")));
 
-    /** They put the others together. */
+    /** The packages that assemble the others, and so may depend on all of them. */
     private static final Set<String> KNOW_ALL = Set.of("", "app", "embedded");
 
     @ArchTest
@@ -93,7 +93,10 @@ class ArchitectureTests {
                 }
             });
 
-    /** {@code server.http} of {@code io.lightraft.server.http.result}, {@code sql} of {@code io.lightraft.sql.text}. */
+    /**
+     * Returns the part of the project that a class is in: {@code server.http} for {@code
+     * io.lightraft.server.http.result}, {@code sql} for {@code io.lightraft.sql.text}.
+     */
     private static String part(JavaClass type) {
         String name = type.getPackageName()
                 .substring(Math.min(ROOT.length(), type.getPackageName().length()));
@@ -101,7 +104,7 @@ class ArchitectureTests {
         return Stream.of(name.split("\\.")).limit(depth).collect(Collectors.joining("."));
     }
 
-    /** What is behind the replica's api is its own business. */
+    /** The code behind the replica's API is private to the replica. */
     @ArchTest
     static final ArchRule sqlAndItsServersKnowOnlyTheNodesApi = noClasses()
             .that()
@@ -151,7 +154,7 @@ class ArchitectureTests {
             .whereLayer("transaction")
             .mayOnlyAccessLayers("command", "text", "file", "table", "state");
 
-    /** So that a backup is reached without a node, as after the loss of all. */
+    /** A backup must be reachable without a node, for example after all nodes were lost. */
     @ArchTest
     static final ArchRule placesOfBackupsKnowNothingOfOurs = noClasses()
             .that()
@@ -160,7 +163,7 @@ class ArchitectureTests {
             .dependOnClassesThat(
                     resideInAPackage("io.lightraft..").and(resideOutsideOfPackage(ROOT + "backup.place..")));
 
-    /** No clock, thread, logger, I/O or framework: the same inputs give the same outputs. */
+    /** The Raft core uses no clock, thread, logger, I/O or framework, so the same inputs give the same outputs. */
     @ArchTest
     static final ArchRule raftKnowsOnlyTheLanguageAndItsCollections = classes()
             .that()
@@ -210,7 +213,7 @@ class ArchitectureTests {
                     access -> isForbidden(access.getTarget().getFullName())))
             .allowEmptyShould(true);
 
-    /** What throws something would never be done again otherwise. */
+    /** Without {@code RepeatedTask}, a periodic task that throws once would never run again. */
     @ArchTest
     static final ArchRule whatIsRepeatedOutlivesItsFailures = noClasses()
             .that()
@@ -221,8 +224,8 @@ class ArchitectureTests {
                     access -> access.getTarget().getName().matches("schedule(WithFixedDelay|AtFixedRate)")));
 
     /**
-     * An application can hold several nodes, of which none may change what another does. The driver's connections share
-     * what they know of a cluster, and servers number themselves.
+     * An application can hold several nodes, and none may affect another. There are two exceptions: the driver's
+     * connections share what they know about a cluster, and Tomcat servers number themselves.
      */
     @ArchTest
     static final ArchRule nodesWithinAProcessShareNoState = noFields()
@@ -236,7 +239,7 @@ class ArchitectureTests {
                     (JavaField field) -> !field.getModifiers().contains(JavaModifier.FINAL)
                             || field.getRawType().getPackageName().startsWith("java.util.concurrent"))));
 
-    /** The JDBC driver goes into programs of others, who shall get one jar and nothing else. */
+    /** The JDBC driver goes into other people's programs, which should need one jar and nothing else. */
     @ArchTest
     static final ArchRule driverKnowsOnlyTheJdk = classes()
             .that()
@@ -292,7 +295,7 @@ class ArchitectureTests {
                     "in a package that is @NullMarked",
                     (JavaClass type) -> type.getPackage().isAnnotatedWith(NullMarked.class))));
 
-    /** A Random is welcome when its seed is given. */
+    /** Returns whether the Raft core must not use this member of the JDK. A Random with a given seed is allowed. */
     private static boolean isForbidden(String target) {
         return target.startsWith("java.lang.System.")
                         && !target.startsWith("java.lang.System.arraycopy(")

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the documents say of this project's own files is so. */
+/** Checks that what the documentation says about this project's own files is true. */
 class DocumentationTests {
 
     private static final Pattern TEST_NAME = Pattern.compile("`(?:([A-Z]\\w*[a-z](?:Tests|IT))|(?=#))(?:#(\\w+))?`");
@@ -82,7 +82,7 @@ class DocumentationTests {
         assertThat(broken).as("links of %s", document).isEmpty();
     }
 
-    /** As GitHub names them, and the names that are left of older headings. */
+    /** Returns the anchors of a page: those that GitHub makes of its headings, and those kept from older headings. */
     private static Set<String> sections(Path page) throws IOException {
         String text = Files.readString(page);
         return Stream.concat(
@@ -125,7 +125,7 @@ class DocumentationTests {
                 .allSatisfy(name -> assertThat(page).containsPattern("(?m)^\\|[^|]*`" + name + "`"));
     }
 
-    /** {@code LightraftPropertiesTests} holds the file that is read here equal to the class. */
+    /** {@code LightraftPropertiesTests} checks that the metadata file read here matches the properties class. */
     @Test
     void everyPropertyOfTheStarterIsDescribed() throws IOException {
         String page = Files.readString(Path.of("docs/embedded.md"));
@@ -139,7 +139,7 @@ class DocumentationTests {
                 .allSatisfy(name -> assertThat(page).containsPattern("(?m)^\\|[^|]*`" + name + "[`.]"));
     }
 
-    /** {@code OpenApiTests} and {@code LoginGuardTests} hold {@code openapi.yaml} equal to what the port answers. */
+    /** {@code OpenApiTests} and {@code LoginGuardTests} check that {@code openapi.yaml} matches the port's paths. */
     @Test
     void everyPathOfTheHttpPortIsInSomePage() throws IOException {
         StringBuilder pages = new StringBuilder();

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
- * How long something takes when nothing is in its way. A busy machine makes some tries slow, a fault makes all of them
- * slow: so a test that must not wait for something asks for the fastest of a few.
+ * Measures how long something takes when nothing is in its way. A busy machine slows down some attempts, but a bug
+ * slows down all of them. So a test that checks that nothing waits uses the fastest of a few attempts.
  */
 public final class Fastest {
 
@@ -13,7 +13,11 @@ public final class Fastest {
 
     private Fastest() {}
 
-    /** @param attempt measures one try; there is no other once one was faster than the limit */
+    /**
+     * Returns the shortest of a few measurements. Stops as soon as one is below the limit.
+     *
+     * @param attempt takes one measurement
+     */
     public static Duration of(Duration limit, Callable<Duration> attempt) throws Exception {
         Duration fastest = attempt.call();
         for (int i = 1; i < TRIES && fastest.compareTo(limit) >= 0; i++) {

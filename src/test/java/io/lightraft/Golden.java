@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The bytes of formats as they were when they were given their numbers, in {@code src/test/resources/formats}: lines of
- * a name, a space and the text or the hexadecimal digits. Whoever changes a format sees it here, and gives it another
- * number, unless it has never been released.
+ * Golden files with the bytes of each format, as they were when the format got its version number. They are in {@code
+ * src/test/resources/formats}; each line has a name, a space, and text or hexadecimal digits. A change to a format
+ * shows up here and needs a new version number, unless the format was never released.
  */
 public final class Golden {
 
@@ -38,7 +38,7 @@ public final class Golden {
         }
     }
 
-    /** All of them, by name. */
+    /** Asserts that the golden file has exactly these values, by name. */
     public void assertEqual(Map<String, String> now) {
         StringBuilder text = new StringBuilder();
         now.forEach((name, value) -> text.append(name).append(' ').append(value).append('\n'));

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * No library is here in a version with a hole that is known. The list is kept by hand, and so never complete: who reads of an
- * advisory for something on the class path adds a line.
+ * Checks that no library is used in a version with a known vulnerability. The list is kept by hand, so it is never
+ * complete: if you read an advisory for something on the class path, add a line.
  */
 class KnownHolesTests {
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code mvnw} on machines with and without Maven; what it downloads comes from a server in this test. */
+/** Runs {@code mvnw} as on machines with and without Maven. Its downloads come from a server in this test. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "runs the shell script")
 @Tag("thorough")
 class MavenWrapperTests {
@@ -239,7 +239,7 @@ class MavenWrapperTests {
         }
     }
 
-    /** One whose first line has colours, as on a terminal. */
+    /** Installs a fake Maven that prints its version in colour, as on a terminal. */
     private void installMaven(String version) throws IOException {
         executable(
                 bin.resolve("mvn"),

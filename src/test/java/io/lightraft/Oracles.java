@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** Test data that other projects publish, and that are no part of this one. */
+/** Finds test data that other projects publish and that is not part of this project. */
 public final class Oracles {
 
     private static final String MISSING =
@@ -19,13 +19,15 @@ public final class Oracles {
      * Returns a folder of a project's test data, or skips the test if it is missing.
      *
      * @param project names the folder in {@code oracles}; the property {@code lightraft.PROJECT} names another place
-     * @param names where the data may lie in there; the first one that exists counts
+     * @param names possible paths of the data in that folder; the first one that exists is used
      */
     public static Path folder(String project, String... names) {
         return find(project, names).orElseGet(() -> Assumptions.abort(project + ": " + MISSING));
     }
 
-    /** Like {@link #folder}, for a file that is one input of many: if it is missing, that is reported, and the test goes on. */
+    /**
+     * Like {@link #folder}, for a file that is one input of many. A missing file is reported, and the test continues.
+     */
     public static Optional<Path> file(String project, String... names) {
         Optional<Path> file = find(project, names);
         if (file.isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
-/** A Maven project of somebody else's, which has what this one makes as its dependencies. */
+/** A user's Maven project that depends on the artifacts of this build. */
 public final class OtherProject {
 
     private static final Path BASE = Path.of(System.getProperty("basedir", "")).toAbsolutePath();
@@ -23,13 +23,13 @@ public final class OtherProject {
     public final Path folder;
     private final Path repository;
 
-    /** @param folder where it is to be */
+    /** Sets up the project in the given folder. */
     public OtherProject(Path folder) throws IOException {
         this.folder = folder;
         repository = repositoryWithoutThis();
     }
 
-    /** The pom that the build has made of one of its artifacts. */
+    /** Returns the pom that the build generated for an artifact. */
     private static Path pom(String artifact) throws IOException {
         try (Stream<Path> files = Files.list(BASE.resolve("target"))) {
             return files.filter(file -> file.getFileName().toString().matches(artifact + "-\\d.*\\.pom"))
@@ -39,11 +39,10 @@ public final class OtherProject {
     }
 
     /**
-     * Makes its pom.
+     * Writes the project's pom and returns its class path.
      *
-     * @param artifacts of this build
-     * @param dependencies others, as in a pom
-     * @return its class path
+     * @param artifacts the artifacts of this build that it depends on
+     * @param dependencies other dependencies, as XML for the pom
      */
     public String classPath(List<String> artifacts, String dependencies) throws Exception {
         StringBuilder all = new StringBuilder(dependencies);
@@ -74,7 +73,7 @@ public final class OtherProject {
         return classPath;
     }
 
-    /** Its standard output, whatever it says on the other one. */
+    /** Runs a command and returns its standard output, without its standard error. */
     public String run(String... command) throws IOException, InterruptedException {
         File errors = folder.resolve("errors.txt").toFile();
         Process process = new ProcessBuilder(command)
@@ -88,13 +87,13 @@ public final class OtherProject {
         return output.strip();
     }
 
-    /** A local repository that has what this machine's has, but for this project. */
+    /** Creates a local Maven repository with everything in this machine's repository except this project. */
     private static Path repositoryWithoutThis() throws IOException {
         Path usual = Path.of(System.getProperty(
                 "maven.repo.local",
                 Path.of(System.getProperty("user.home"), ".m2/repository").toString()));
         Path repository = BASE.resolve("target/repository-of-another-project");
-        FileSystemUtils.deleteRecursively(repository); // links, not what they lead to
+        FileSystemUtils.deleteRecursively(repository); // deletes the links, not their targets
         link(usual, repository, "io");
         link(usual.resolve("io"), repository.resolve("io"), "lightraft");
         return repository;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Values for tests that walk all kinds of a sealed type of records. */
+/** Sample values for tests that go through every record type of a sealed type. */
 public final class Samples {
 
     /** The length of each byte array in a sample. */
@@ -15,7 +15,7 @@ public final class Samples {
 
     private Samples() {}
 
-    /** One value of each kind. Its numbers are 2, and its lists have one element. */
+    /** Returns one value of each permitted subtype. All its numbers are 2, and its lists have one element. */
     public static <T> List<T> ofEachKind(Class<T> sealed) {
         return Stream.of(sealed.getPermittedSubclasses())
                 .map(kind -> sealed.cast(of(kind)))

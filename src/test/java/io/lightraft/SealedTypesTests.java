@@ -33,12 +33,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Java 17 has no switch over the kinds of a sealed type, so nothing but this tells of a chain of {@code instanceof} that
- * knows most kinds and passes over a new one in silence.
+ * Java 17 has no exhaustive switch over a sealed type. So only this test finds a chain of {@code instanceof} that
+ * handles most subtypes and would silently ignore a new one.
  */
 class SealedTypesTests {
 
-    /** For each sealed type, the simple names of its kinds. Several sealed types may have the same name. */
+    /** For each sealed type, the simple names of its subtypes. Several sealed types may have the same name. */
     private final List<Set<String>> sealedTypes = new ArrayList<>();
 
     private final List<String> openChains = new ArrayList<>();
@@ -99,7 +99,7 @@ class SealedTypesTests {
         }
     }
 
-    /** The kinds of a sealed type are those that it permits, or else those in its file. */
+    /** Collects the subtypes of each sealed type: those in its permits clause, or else those in its file. */
     private void collectSealedTypes(CompilationUnitTree source) {
         List<ClassTree> types = all(ClassTree.class, source);
         for (ClassTree type : types) {
@@ -161,7 +161,7 @@ class SealedTypesTests {
                 List<InstanceOfTree> tests = all(InstanceOfTree.class, link.getCondition());
                 tests.forEach(test -> named.add(simpleName(test.getType())));
                 next = link.getElseStatement();
-                // A last link such as "else if (result != null)" does as well as an else.
+                // A last branch such as "else if (result != null)" counts as an else.
                 closed = next == null ? tests.isEmpty() && endsInThrow(link.getThenStatement()) : endsInThrow(next);
             }
             if (!closed
@@ -182,7 +182,7 @@ class SealedTypesTests {
         }
     }
 
-    /** {@code Write} of {@code Command.Write}, of {@code Write<R>} and of {@code Write}. */
+    /** Returns a type's simple name: {@code Write} for {@code Command.Write}, {@code Write<R>} and {@code Write}. */
     private static String simpleName(Tree type) {
         if (type instanceof ParameterizedTypeTree generic) {
             return simpleName(generic.getType());

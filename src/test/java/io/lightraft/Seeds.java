@@ -2,12 +2,15 @@ package io.lightraft;
 
 import java.util.stream.LongStream;
 
-/** How much a generated test tries: 4 % of its seeds in {@code ./mvnw verify}, all of them with {@code -Pthorough}. */
+/** The seeds that a randomized test runs: 4 % of them in {@code ./mvnw verify}, all of them with {@code -Pthorough}. */
 public final class Seeds {
 
     private Seeds() {}
 
-    /** 1 to {@code all} or 4 % of it, or whatever {@code -Dseeds=FROM-TO} or {@code -Dseeds=ONE} names. */
+    /**
+     * Returns the seeds from 1 to {@code all}, or the first 4 % of them. {@code -Dseeds=FROM-TO} or {@code -Dseeds=ONE}
+     * selects others.
+     */
     public static long[] upTo(int all) {
         int last = Boolean.getBoolean("thorough") ? all : (all + 24) / 25;
         String[] range = System.getProperty("seeds", "1-" + last).split("-");

@@ -7,8 +7,8 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Prints which tests did not run, and why. JUnit finds this listener by itself. Unlike an extension, it also hears of
- * classes that are disabled or give up in {@code @BeforeAll}, and of test factories.
+ * Prints which tests did not run, and why. JUnit finds this listener by itself. Unlike an extension, it also sees
+ * classes that are disabled or abort in {@code @BeforeAll}, and test factories.
  */
 public final class SkippedTests implements TestExecutionListener {
 

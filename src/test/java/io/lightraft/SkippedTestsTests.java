@@ -18,7 +18,7 @@ import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** No way to skip a test is silent. */
+/** Checks that a skipped test is reported, however it was skipped. */
 class SkippedTestsTests {
 
     static class Methods {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The numbers by which constants are known in the log, whatever their order in the source. */
+/** Pins the numbers that stand for constants in the log, so that reordering the source can't change them. */
 class StoredNumbersTests {
 
     @Test
@@ -43,7 +43,7 @@ class StoredNumbersTests {
                         "query_only 256");
     }
 
-    /** The bytes of the transition and of the only change. */
+    /** Encodes a configuration change, and returns the byte of its transition and the byte of its kind. */
     private static byte[] encoded(Transition transition, Kind kind) {
         byte[] bytes = ConfChange.of(transition, List.of(new Change(kind, 7))).encode();
         return new byte[] {bytes[1], bytes[4]};

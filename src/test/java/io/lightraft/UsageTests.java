@@ -13,7 +13,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class UsageTests {
 
-    /** Each command has its name in a constant; it doesn't run when it is only asked how. */
+    /** Each command has its name in a constant. With {@code --help} it must print its usage and not run. */
     @Test
     void everyCommandTellsHowItIsTyped(CapturedOutput output) throws Exception {
         List<String> commands = new ClassFileImporter()

@@ -15,13 +15,16 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a node said to all of an input. */
+/** A node's answer to a whole input. */
 record Answer(String text, List<String> errors) {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern RED = Pattern.compile("\u001B\\[31m(.*?)\u001B\\[0m");
 
-    /** As {@code nc -N 127.0.0.1 PORT < FILE} does: sends all, closes its half, and reads to the end. */
+    /**
+     * Sends the input as {@code nc -N 127.0.0.1 PORT < FILE} does: writes all of it, shuts down the output, and reads
+     * to the end.
+     */
     static Answer piped(int port, byte[] input) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             OutputStream out = socket.getOutputStream();
@@ -40,7 +43,7 @@ record Answer(String text, List<String> errors) {
         }
     }
 
-    /** To a text as one string, or to the body of a request as it is. */
+    /** Posts the input over HTTP: a script as one string, a request body as it is. */
     static Answer posted(HttpSql node, Case input) throws IOException {
         String body = input.isScript() ? JSON.writeValueAsString(List.of(input.sent())) : input.sent();
         HttpSql.Reply reply = node.post("/db/execute?timeout=50s" + (input.isAtomic() ? "&transaction" : ""), body);
@@ -54,7 +57,7 @@ record Answer(String text, List<String> errors) {
         return new Answer(reply.text(), errors);
     }
 
-    /** Each error that the case names, in its order, and no other. */
+    /** Asserts that the answer has the errors that the case expects, in order, and no others. */
     void check(Case input) {
         List<String> due = input.errors();
         assertThat(errors).as("errors; %s", text).hasSameSizeAs(due);

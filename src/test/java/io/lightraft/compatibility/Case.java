@@ -13,25 +13,25 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * An input, and what it has to mean. {@code NAME.sql} is sent as it is, byte for byte; so is the body of a request,
+ * An input and its expected effect. {@code NAME.sql} is sent as it is, byte for byte; so is the body of a request,
  * {@code NAME.json}, or {@code NAME.transaction.json} for an atomic one. Plain SQLite is given {@code NAME.means.sql}
- * instead where there is one: where Lightraft goes another way on purpose, or SQLite can't read the input. The first
- * line of what plain SQLite is given says what the case is; behind it may stand what has to be answered:
+ * instead if that exists, for cases where Lightraft differs on purpose or SQLite can't read the input. The first
+ * line of plain SQLite's script describes the case. The expected errors and answers may follow:
  *
  * <pre>
- * -- Behind an error the next statement runs, as in sqlite3.
+ * -- After an error the next statement runs, as in sqlite3.
  * -- error: UNIQUE constraint failed
  * -- answer: | 3 |
  * </pre>
  *
- * @param sent as it goes over the wire
- * @param means for plain SQLite
+ * @param sent the text that goes over the wire
+ * @param means the script for plain SQLite
  */
 record Case(String name, byte[] bytes, String sent, String means) {
 
     private static final String MEANS = ".means.sql";
 
-    /** Those in a file or folder of {@code src/test/resources/compatibility}, by name. */
+    /** Returns the cases in a file or folder of {@code src/test/resources/compatibility}, sorted by name. */
     static Stream<Case> in(String place) {
         try {
             Path root = Path.of(Objects.requireNonNull(Case.class.getResource("/compatibility"))
@@ -91,17 +91,17 @@ record Case(String name, byte[] bytes, String sent, String means) {
         return name.endsWith(".transaction.json");
     }
 
-    /** Parts of the errors that must be told, in this order, and no others. */
+    /** Returns a substring of each expected error, in order. No other error may occur. */
     List<String> errors() {
         return header("-- error: ");
     }
 
-    /** What must be among the answers. */
+    /** Returns the texts that the answer must contain. */
     List<String> answers() {
         return header("-- answer: ");
     }
 
-    /** What must not be. */
+    /** Returns the texts that the answer must not contain. */
     List<String> neverAnswered() {
         return header("-- no answer: ");
     }

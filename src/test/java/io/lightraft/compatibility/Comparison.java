@@ -19,10 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A cluster beside plain SQLite. */
+/** Runs the same input on a cluster and on plain SQLite, and compares the results. */
 final class Comparison implements AutoCloseable {
 
-    /** What is to be dropped: first what refers to others, for a cluster whose keys are on. */
+    /** Generates the DROP statements. Objects that refer to others come first, in case foreign keys are on. */
     private static final String LEFT = "SELECT 'DROP ' || type || ' \"' || replace(name, '\"', '\"\"') || '\"'"
             + " FROM sqlite_schema WHERE type IN ('table', 'view') AND name NOT GLOB '_lightraft_*'"
             + " AND name NOT GLOB 'sqlite_*' AND name NOT IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')"
@@ -32,7 +32,7 @@ final class Comparison implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int STATEMENT_TIMEOUT_MILLIS = 50_000;
 
-    /** So that some ten thousand rows are what a million is elsewhere: too much for one entry of the log. */
+    /** Lowers the step limit, so that tens of thousands of rows are too much for one log entry, not only a million. */
     private static final String SMALL_ENTRIES = "steps = 100000\n";
 
     private final LocalCluster cluster;
@@ -46,13 +46,13 @@ final class Comparison implements AutoCloseable {
         cluster.awaitLeader();
     }
 
-    /** Another node each time. */
+    /** Returns the next node, round robin. */
     private int node() {
         turn = (turn + 1) % ClusterFiles.NODES;
         return turn;
     }
 
-    /** Empties both. */
+    /** Empties the cluster and the plain database. */
     void begin() throws IOException {
         Files.deleteIfExists(plain);
         HttpSql node = cluster.http(node());
@@ -73,7 +73,7 @@ final class Comparison implements AutoCloseable {
         check(input, Answer.posted(cluster.http(node()), input));
     }
 
-    /** A whole database goes in, out as a file and in again, out as text and in again. */
+    /** Loads a database, exports it as a file and loads that, then exports it as text and loads that. */
     void load(Case input) throws Exception {
         runPlain(input);
         cluster.http(node()).load(input.bytes());
@@ -82,10 +82,14 @@ final class Comparison implements AutoCloseable {
         assertSameContent("loaded from a backup");
         byte[] text = cluster.http(node()).backup("?fmt=sql&compress");
         cluster.http(node()).load(text);
-        assertSameContent("loaded from a dump", "sqlite_stat4"); // which most of sqlite3's releases can't read
+        assertSameContent("loaded from a dump", "sqlite_stat4"); // most sqlite3 releases can't read that table
     }
 
-    /** @param absent a node that is down while the others take it in */
+    /**
+     * Loads a database while one node is down.
+     *
+     * @param absent the node that is down
+     */
     void loadWithout(int absent, Case input) throws Exception {
         runPlain(input);
         cluster.stop(absent);
@@ -96,7 +100,7 @@ final class Comparison implements AutoCloseable {
         assertSameContent("node " + absent + " was down");
     }
 
-    /** Rows first: what is lost matters more than what is said. */
+    /** Compares the rows before the answers, because lost data matters more than a wrong message. */
     private void check(Case input, Answer answer) throws Exception {
         runPlain(input);
         assertSameContent(answer.text());
@@ -112,7 +116,7 @@ final class Comparison implements AutoCloseable {
         }
     }
 
-    /** Every node has what plain SQLite has, but for what was left out on purpose. */
+    /** Asserts that every node has the same content as plain SQLite, except for the tables left out. */
     private void assertSameContent(String answer, String... leftOut) throws Exception {
         Map<String, List<String>> expected = Content.of(plain);
         expected.keySet().removeAll(List.of(leftOut));
@@ -120,10 +124,10 @@ final class Comparison implements AutoCloseable {
                 .as("a mistake in the case")
                 .containsExactly("'ok'|");
         for (int node = 0; node < ClusterFiles.NODES; node++) {
-            cluster.http(node).rows("SELECT count(*) FROM sqlite_schema"); // linearizable: it has applied everything
+            cluster.http(node).rows("SELECT count(*) FROM sqlite_schema"); // linearizable, so the node has caught up
             Map<String, List<String>> found = Content.of(cluster.files.database(node));
             for (String table : expected.keySet()) {
-                // Whole lists only in case of need: they are long.
+                // Compare in detail only if the lists differ, because they are long.
                 if (!expected.get(table).equals(found.get(table))) {
                     assertThat(found.get(table))
                             .as("%s of node %d; %s", table, node, answer)
@@ -134,7 +138,7 @@ final class Comparison implements AutoCloseable {
         }
     }
 
-    /** Runs a script without errors, and asks the nodes whether they have come to the same rows. */
+    /** Runs a script that must not fail, and has the nodes verify that they have the same rows. */
     void assertEqualNodes(String script) throws IOException {
         Answer answer = Answer.piped(cluster.files.nc(node()), script.getBytes(UTF_8));
         assertThat(answer.errors()).as(answer.text()).isEmpty();
@@ -142,7 +146,11 @@ final class Comparison implements AutoCloseable {
         assertThat(verdict.json().get("equal").asBoolean()).as(verdict.text()).isTrue();
     }
 
-    /** @param emptied whether it loses its disk, so that it comes back with a copy of the others' state */
+    /**
+     * Restarts a node.
+     *
+     * @param emptied whether the node loses its disk, so that it comes back with a copy of the others' state
+     */
     void restart(int node, boolean emptied) throws Exception {
         cluster.stop(node);
         if (emptied) {

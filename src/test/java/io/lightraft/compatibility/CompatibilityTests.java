@@ -10,9 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Dumps, migrations, pastes and what tools send: a cluster ends up with the same rows as plain SQLite, on every node.
- * Another case is another file in {@code src/test/resources/compatibility}, in {@code both} when it can be piped into
- * {@code nc} as well as posted as one string; see {@link Case}. {@code -Dcompatibility.case=PART} runs some of them.
+ * Checks that dumps, migrations, pasted text and what tools send leave the same rows on every node as in plain SQLite.
+ * To add a case, add a file to {@code src/test/resources/compatibility}; see {@link Case}. Put it in {@code both} if it
+ * can be piped into {@code nc} and also posted as one string. {@code -Dcompatibility.case=PART} runs only some cases.
  */
 class CompatibilityTests {
 
@@ -34,14 +34,15 @@ class CompatibilityTests {
     static Stream<Case> loaded() {
         return wanted(0, Stream.of())
                 .filter(input -> input.name().contains("dump") && input.errors().isEmpty())
-                .filter(input -> !input.name().contains("rollback")); // is refused
+                .filter(input -> !input.name().contains("rollback")); // a load refuses these
     }
 
     /**
-     * Returns the inputs that go one way. The quick build sends a quarter of the common ones each way, and no long ones.
+     * Returns the inputs for one way of sending. The quick build sends a quarter of the common inputs each way, and no
+     * long ones.
      *
      * @param part which quarter
-     * @param own inputs that go no other way
+     * @param own the inputs that are sent only this way
      */
     private static Stream<Case> wanted(int part, Stream<Case> own) {
         String named = System.getProperty("compatibility.case", "");
@@ -83,7 +84,7 @@ class CompatibilityTests {
         comparison.load(input);
     }
 
-    /** What the running hash doesn't see, as no result tells it. */
+    /** The running hash doesn't cover these values, because they appear in no result. */
     @Test
     void valuesThatNobodyCanForetellAreTheSameOnAllNodes() throws Exception {
         comparison.begin();

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** All that a SQLite file holds, as a plain connection finds it: the schema and every row with its rowid. */
+/** Reads all of a SQLite file through a plain connection: the schema, and every row with its rowid. */
 final class Content {
 
     private static final Pattern TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d.*");
@@ -27,7 +27,7 @@ final class Content {
 
     private Content() {}
 
-    /** By table or view, or by the PRAGMA that was asked. Lightraft's own tables are left out. */
+    /** Returns the file's rows by table, view or PRAGMA. Lightraft's own tables are left out. */
     static Map<String, List<String>> of(Path file) throws SQLException {
         Map<String, List<String>> content = new TreeMap<>();
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
@@ -37,7 +37,7 @@ final class Content {
                     List.of("integrity_check", "foreign_key_check", "user_version", "application_id", "encoding")) {
                 content.put("PRAGMA " + pragma, rows(statement, "PRAGMA " + pragma));
             }
-            // SQLite's own tables stay when they are empty, so these show by their rows only.
+            // SQLite's own tables remain when they are empty, so only their rows are compared.
             content.put(
                     "schema",
                     rows(
@@ -48,8 +48,8 @@ final class Content {
                 List<String> rows =
                         rows(statement, "SELECT " + table[1] + " FROM \"" + table[0].replace("\"", "\"\"") + '"');
                 if (table[0].startsWith("sqlite_")) {
-                    rows.removeIf(row -> row.startsWith("'_lightraft_")); // ANALYZE counts these, too,
-                    Collections.sort(rows); // in the order of a hash table
+                    rows.removeIf(row -> row.startsWith("'_lightraft_")); // ANALYZE counts our tables too
+                    Collections.sort(rows); // they come in hash table order
                 }
                 if (!rows.isEmpty()) {
                     content.put(table[0], rows);
@@ -59,7 +59,10 @@ final class Content {
         return content;
     }
 
-    /** Names, and what to select. How a full-text index is divided up is its own business: no shadow tables. */
+    /**
+     * Returns each table's name and the columns to select. Shadow tables are left out, because the layout of a
+     * full-text index may differ.
+     */
     private static List<String[]> tables(Statement statement) throws SQLException {
         List<String[]> tables = new ArrayList<>();
         try (ResultSet names = statement.executeQuery(
@@ -85,7 +88,7 @@ final class Content {
                 rows.add(row.toString());
             }
         } catch (SQLException e) {
-            rows.add(String.valueOf(e.getMessage())); // a view may ask for a table that is gone
+            rows.add(String.valueOf(e.getMessage())); // a view may refer to a table that is gone
         }
         return rows;
     }
@@ -100,7 +103,7 @@ final class Content {
         return String.valueOf(value);
     }
 
-    /** Written by this test: the clock isn't stopped for it. */
+    /** Returns whether the text is a timestamp written during this test. The clock keeps running, so these differ. */
     private static boolean isRecent(String text) {
         if (!TIMESTAMP.matcher(text).matches()) {
             return false;

@@ -4,12 +4,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Inputs that are too long for files of a project. */
+/** Generates inputs that are too long to keep as files in the repository. */
 final class LongInputs {
 
     private LongInputs() {}
 
-    /** 18 MB between BEGIN and COMMIT, as sqlite3 writes a dump of any size. */
+    /** Returns a dump with 18 MB between BEGIN and COMMIT. sqlite3 writes a dump of any size as one transaction. */
     static Case dump() {
         return Case.of(
                 "dump-of-18-mb",

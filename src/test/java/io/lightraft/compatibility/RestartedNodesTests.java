@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was loaded is still the same on a node that was restarted, and on one that was given a copy. */
+/** Checks that loaded data is unchanged on a node that was restarted, and on a node that received a snapshot. */
 @Tag("thorough")
 class RestartedNodesTests {
 

@@ -1,4 +1,4 @@
-/** What people and tools send to SQLite, sent to a cluster: it means the same there. */
+/** Checks that what people and tools send to SQLite means the same when it is sent to a cluster. */
 @NullMarked
 package io.lightraft.compatibility;
 

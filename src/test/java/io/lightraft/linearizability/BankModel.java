@@ -8,35 +8,38 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accounts between which money moves, all read at once. No account goes below zero: a transfer of more than there is
- * is refused and changes nothing.
+ * A model of accounts with transfers between them and reads of all balances at once. No account goes below zero: a
+ * transfer without enough money is refused and changes nothing.
  *
- * @param opening what each account has at first
+ * @param opening the initial balance of each account
  */
 public record BankModel(Map<String, Long> opening)
         implements Model<BankModel.Balances, BankModel.Input, BankModel.Output> {
 
     public sealed interface Input {}
 
-    /** Answered with {@link Balances}. */
+    /** Reads all accounts. The answer is {@link Balances}. */
     public record Read() implements Input {}
 
-    /** Answered with {@link TransferResult}. */
+    /** Moves money between two accounts. The answer is a {@link TransferResult}. */
     public record Transfer(String from, String to, long amount) implements Input {}
 
-    /** A transfer that looks at the accounts first, and leaves it at that if there is too little. Answered with {@link Balances}. */
+    /**
+     * Reads all accounts, then transfers the amount if there is enough money. The answer is the {@link Balances} before
+     * the transfer.
+     */
     public record LookAndTransfer(String from, String to, long amount) implements Input {}
 
     public sealed interface Output {}
 
-    /** All accounts at one moment, which is also the state. */
+    /** The balances of all accounts at one moment. This is also the model's state. */
     public record Balances(Map<String, Long> byAccount) implements Output {
 
         public Balances {
             byAccount = Collections.unmodifiableMap(new TreeMap<>(byAccount));
         }
 
-        /** A map's own hash adds up its entries, so that a transfer hardly changes it. */
+        /** Hashes the balances in order. A map's own hash adds up its entries, so a transfer would hardly change it. */
         @Override
         public int hashCode() {
             int hash = 0;
@@ -52,7 +55,11 @@ public record BankModel(Map<String, Long> opening)
         }
     }
 
-    /** @param done false: refused, because there was too little */
+    /**
+     * The answer to a transfer.
+     *
+     * @param done false if the transfer was refused for lack of money
+     */
     public record TransferResult(boolean done) implements Output {}
 
     @Override

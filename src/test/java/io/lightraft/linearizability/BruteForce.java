@@ -3,7 +3,7 @@ package io.lightraft.linearizability;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tries every order of every choice of the open operations; for a handful of operations only. */
+/** A checker that tries every order, with every subset of the open operations. Only for a handful of operations. */
 final class BruteForce {
 
     private BruteForce() {}

@@ -16,7 +16,7 @@ public final class Checker {
 
     private static final long DEFAULT_BOUND = 1_000_000;
 
-    /** Every partition is tried with this bound first, so that a hard one does not hide a plain violation in another. */
+    /** Each partition is tried with this bound first, so that a hard one does not hide an easy violation in another. */
     private static final long FIRST_BOUND = 10_000;
 
     private final long maxConfigurations;
@@ -25,14 +25,18 @@ public final class Checker {
         this(DEFAULT_BOUND);
     }
 
-    /** @param maxConfigurations how many configurations it may remember for one partition before it gives up */
+    /**
+     * Creates a checker with a bound on its work.
+     *
+     * @param maxConfigurations how many configurations it may remember for one partition before it gives up
+     */
     public Checker(long maxConfigurations) {
         this.maxConfigurations = maxConfigurations;
     }
 
     /**
-     * Checks a whole history, from the initial state on; the order of the list does not matter. One partition that is
-     * not linearizable decides, even if another one is too hard.
+     * Checks a whole history from the initial state. The order of the list does not matter. One partition that is not
+     * linearizable decides the verdict, even if another one is too hard to check.
      */
     public <S, I, O> Result<S, I, O> check(Model<S, I, O> model, List<Operation<I, O>> history) {
         Map<Object, List<Operation<I, O>>> partitions = history.stream()
@@ -43,7 +47,7 @@ public final class Checker {
         return again ? check(model, partitions, maxConfigurations) : first;
     }
 
-    /** Takes the partitions that are linearizable out of the map. */
+    /** Checks each partition within the bound, and removes the linearizable ones from the map. */
     private <S, I, O> Result<S, I, O> check(
             Model<S, I, O> model, Map<Object, List<Operation<I, O>>> partitions, long bound) {
         long configurations = 0;

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds where a partition that is not linearizable stops being so: the answer up to which everything can be explained.
- * Bisection does it, because an order for a history is one for each of its prefixes too.
+ * Finds the first answer at which a partition stops being linearizable. Bisection works, because every prefix of a
+ * linearizable history is linearizable too.
  */
 final class Diagnosis<S, I, O> {
 
@@ -46,14 +46,14 @@ final class Diagnosis<S, I, O> {
         return new Obstacle<>(partition, order, answered.get(explained), pending(order, explained));
     }
 
-    /** What was known when the last of so many answers came: the operations of later answers are open. */
+    /** Returns the history as it was after the given number of answers. Operations answered later are open in it. */
     private List<Operation<I, O>> prefix(int answers) {
         List<Operation<I, O>> known = new ArrayList<>(answered.subList(0, answers));
         unansweredBy(answers, answered.get(answers - 1).returned()).forEach(operation -> known.add(operation.asOpen()));
         return known;
     }
 
-    /** Called by then, but not among the first so many answers. */
+    /** Returns the operations called by the given time that are not among the first {@code answers} answers. */
     private List<Operation<I, O>> unansweredBy(int answers, long time) {
         List<Operation<I, O>> unanswered = new ArrayList<>(answered.subList(answers, answered.size()));
         operations.stream().filter(Operation::isOpen).forEach(unanswered::add);

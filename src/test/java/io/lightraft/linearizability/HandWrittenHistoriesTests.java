@@ -18,7 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Small histories of which the verdict is plain to see. Times are whole numbers; intervals that touch overlap. */
+/** Checks small histories whose verdict is obvious. Times are integers, and intervals that touch overlap. */
 class HandWrittenHistoriesTests {
 
     private static final Done<Integer> DONE = new Done<>(true);

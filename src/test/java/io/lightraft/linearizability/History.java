@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records operations while clients run them. Its clock counts the calls of its own methods, so that no clock of the
- * machine has to be trusted: record {@link #called} before the request leaves, and the outcome after the answer came.
- * Any thread may use it.
+ * Records operations while clients run them. Its clock is a counter of calls to its methods, so it need not trust the
+ * machine's clock. Call {@link #called} before sending the request, and record the outcome after the answer has
+ * arrived. Thread-safe.
  */
 public final class History<I, O> {
 
@@ -20,28 +20,28 @@ public final class History<I, O> {
     private final List<Operation<I, O>> answered = new ArrayList<>();
     private long now;
 
-    /** @return what names the operation when its outcome is told */
+    /** Records the call of an operation, and returns the id with which to record its outcome. */
     public synchronized long called(int client, I input) {
         long time = ++now;
         waiting.put(time, new Call<>(client, time, input));
         return time;
     }
 
-    /** The operation has an answer, which also proves that it took effect. */
+    /** Records an operation's answer, which also proves that the operation took effect. */
     public synchronized void returned(long id, O output) {
         Call<I> call = take(id);
         answered.add(Operation.answered(call.client(), call.time(), call.input(), ++now, output));
     }
 
     /**
-     * The operation never took effect and never will, and its answer says nothing about the object. A timeout or a
-     * lost connection is no such proof: tell nothing, and the operation stays open.
+     * Records that an operation never took effect and never will, and that its answer says nothing about the object. A
+     * timeout or a lost connection does not prove that: record nothing then, and the operation stays open.
      */
     public synchronized void neverHappened(long id) {
         take(id);
     }
 
-    /** All operations in the order of their calls; those without an outcome until now are open. */
+    /** Returns all operations in the order of their calls. Those without an outcome so far are open. */
     public synchronized List<Operation<I, O>> operations() {
         Map<Long, Operation<I, O>> byCall = new TreeMap<>();
         answered.forEach(operation -> byCall.put(operation.called(), operation));

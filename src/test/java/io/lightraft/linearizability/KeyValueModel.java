@@ -3,18 +3,21 @@ package io.lightraft.linearizability;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A text, empty at first, that can be read, replaced, and lengthened; with {@link #perKey()} a key-value store. */
+/**
+ * A model of a string that starts empty and can be read, replaced and appended to. With {@link #perKey()} it is a
+ * key-value store.
+ */
 public record KeyValueModel() implements Model<String, KeyValueModel.Input, String> {
 
     public sealed interface Input {}
 
-    /** Answered with the text. */
+    /** Reads the string. The answer is its value. */
     public record Get() implements Input {}
 
-    /** Answered with an empty text. */
+    /** Replaces the string. The answer is an empty string. */
     public record Put(String value) implements Input {}
 
-    /** Answered with an empty text. */
+    /** Appends to the string. The answer is an empty string. */
     public record Append(String suffix) implements Input {}
 
     @Override
@@ -38,7 +41,7 @@ public record KeyValueModel() implements Model<String, KeyValueModel.Input, Stri
         return input instanceof Get;
     }
 
-    /** Unless it is replaced, a text only grows at its end. */
+    /** Unless it is replaced, the string only grows at its end. */
     @Override
     public boolean canLeadTo(String state, String answer) {
         return answer.startsWith(state);

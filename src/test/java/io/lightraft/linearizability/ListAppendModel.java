@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A list, empty at first, that can be read, and grows at its end. */
+/** A model of a list that starts empty and can be read and appended to. */
 public record ListAppendModel<E>() implements Model<List<E>, ListAppendModel.Input<E>, List<E>> {
 
     public sealed interface Input<E> {}
 
-    /** Answered with the whole list. */
+    /** Reads the list. The answer is the whole list. */
     public record Read<E>() implements Input<E> {}
 
-    /** Answered with an empty list, whatever the list holds. */
+    /** Appends an element. The answer is always an empty list. */
     public record Append<E>(E element) implements Input<E> {}
 
     @Override
@@ -37,7 +37,7 @@ public record ListAppendModel<E>() implements Model<List<E>, ListAppendModel.Inp
         return input instanceof Read;
     }
 
-    /** What is in the list stays where it is. */
+    /** Elements are never moved or removed, so the state must be a prefix of the answer. */
     @Override
     public boolean canLeadTo(List<E> state, List<E> answer) {
         return state.size() <= answer.size() && state.equals(answer.subList(0, state.size()));

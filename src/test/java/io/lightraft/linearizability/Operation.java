@@ -3,15 +3,15 @@ package io.lightraft.linearizability;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one client asked, and what it got.
+ * One client's request and its answer.
  *
- * <p>Times may have any unit, as long as all of a history come from one clock. Two operations of which neither
- * returned before the other was called are concurrent; equal times count as concurrent.
+ * <p>Times may have any unit, as long as all times of a history come from one clock. Two operations are concurrent if
+ * neither returned before the other was called; equal times count as concurrent.
  *
- * @param client only for people who read the history; the checker looks at times alone
- * @param called when the client sent it
- * @param returned when the client had the answer; {@link #NEVER} if nobody knows the outcome
- * @param output the answer; null exactly if nobody knows the outcome
+ * @param client only for people who read the history; the checker uses only the times
+ * @param called when the client sent the request
+ * @param returned when the client had the answer; {@link #NEVER} if the outcome is unknown
+ * @param output the answer; null if and only if the outcome is unknown
  */
 public record Operation<I, O>(
         int client,
@@ -20,7 +20,7 @@ public record Operation<I, O>(
         long returned,
         @Nullable O output) {
 
-    /** Later than every time. */
+    /** The return time of an open operation, later than any other time. */
     public static final long NEVER = Long.MAX_VALUE;
 
     public Operation {
@@ -42,12 +42,12 @@ public record Operation<I, O>(
         return new Operation<>(client, called, input, NEVER, null);
     }
 
-    /** Whether nobody knows the outcome. */
+    /** Returns whether the outcome is unknown. */
     public boolean isOpen() {
         return output == null;
     }
 
-    /** The same operation, as it looks before its answer is known. */
+    /** Returns this operation as it looked before its answer was known. */
     Operation<I, O> asOpen() {
         return open(client, called, input);
     }

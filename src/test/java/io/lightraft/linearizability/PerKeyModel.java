@@ -3,10 +3,10 @@ package io.lightraft.linearizability;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Many independent objects of one kind, each a partition of its own. A state is that of one of them. */
+/** A model of many independent objects of one kind. Each is a partition, and a state is that of one object. */
 public record PerKeyModel<S, I, O>(Model<S, I, O> each) implements Model<S, PerKeyModel.KeyedInput<I>, O> {
 
-    /** What is asked of the object under the key. */
+    /** An input for the object with the given key. */
     public record KeyedInput<I>(String key, I input) {
 
         @Override

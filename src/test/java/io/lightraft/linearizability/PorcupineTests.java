@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The verdicts on histories that were recorded and judged by others, with porcupine. */
+/** Compares the checker's verdicts with porcupine's, on the histories in porcupine's test data. */
 class PorcupineTests {
 
-    /** How porcupine's own test names a history and its verdict. */
+    /** Matches the number of a history and its verdict in porcupine's own test. */
     private static final Pattern JUDGED = Pattern.compile("checkJepsen\\(t, (\\d+), (true|false)\\)");
 
-    /** A register in etcd. */
+    /** These histories were recorded from a register in etcd. */
     @TestFactory
     Stream<DynamicTest> agreesOnEveryRegisterOfEtcd() throws IOException {
         Path directory = Oracles.folder("porcupine", "test_data/jepsen", "jepsen");
@@ -35,14 +35,14 @@ class PorcupineTests {
                 if (verdicts.containsKey(name)) {
                     assertVerdict(new Checker().check(new RegisterModel<>(), history), verdicts.get(name));
                 } else {
-                    // The cluster of that run did not start: nothing was recorded, and nothing judged.
+                    // The cluster of that run did not start, so there is no history and no verdict.
                     assertThat(history).isEmpty();
                 }
             });
         });
     }
 
-    /** Stores with 1, 10 and 50 clients, of which the name of the file tells the verdict. */
+    /** These histories are of stores with 1, 10 and 50 clients. Each file's name gives the verdict. */
     @TestFactory
     Stream<DynamicTest> agreesOnEveryKeyValueStore() throws IOException {
         Path directory = Oracles.folder("porcupine", "test_data/kv", "kv");
@@ -61,7 +61,7 @@ class PorcupineTests {
                 .isEqualTo(linearizable ? Verdict.OK : Verdict.NOT_LINEARIZABLE);
     }
 
-    /** Of each file whether it is linearizable: from porcupine's test, or a list beside the files. */
+    /** Returns whether each file is linearizable, according to porcupine's test or to a list next to the files. */
     private static Map<String, Boolean> verdicts(Path directory) throws IOException {
         Map<String, Boolean> verdicts = new TreeMap<>();
         Path list = directory.resolve("verdicts.txt");

@@ -14,15 +14,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The checker against histories of real atomic objects, whole and spoiled, and against a search without any wit. */
+/** Tests the checker on histories of real atomic objects, intact and corrupted, and against a brute-force search. */
 class RandomHistoriesTests {
 
     private static final int TINY_HISTORIES = 3_000;
     private static final int LONG_HISTORIES = 30;
 
-    /**
-     * A model, the same without partitions, and for each run an object of that kind that shares no code with it.
-     */
+    /** A model, its unpartitioned version, and for each run a real object that shares no code with the model. */
     private record Subject<S, I, O>(
             Model<S, I, O> model,
             Model<?, I, O> undivided,
@@ -38,7 +36,7 @@ class RandomHistoriesTests {
         }
     }
 
-    /** All keys of a key-value store in one state. */
+    /** A model of a key-value store that has all keys in one state. */
     private record WholeStore(KeyValueModel each)
             implements Model<Map<String, String>, PerKeyModel.KeyedInput<KeyValueModel.Input>, String> {
 
@@ -206,7 +204,7 @@ class RandomHistoriesTests {
                 .isBetween(TINY_HISTORIES / 50, TINY_HISTORIES * 49 / 50);
     }
 
-    /** Two operations of the same kind exchange their answers, if there are two with different ones. */
+    /** Swaps the answers of two operations of the same kind, if it finds two whose answers differ. */
     private static <I, O> List<Operation<I, O>> withTwoAnswersSwapped(Random random, List<Operation<I, O>> history) {
         List<Operation<I, O>> spoiled = new ArrayList<>(history);
         for (int attempt = 0; attempt < 50; attempt++) {

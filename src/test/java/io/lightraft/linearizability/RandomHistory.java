@@ -7,10 +7,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What clients of an atomic object see, of whom one at a time makes a step, in an order that a seed decides. */
+/** Generates a history of an atomic object. One client at a time takes a step, in an order that a seed decides. */
 final class RandomHistory<I, O> {
 
-    /** A client's operation: called, and done as soon as there is an answer, which the client does not have yet. */
+    /** A client's operation in progress. Once it has an answer it has taken effect, but the client doesn't know yet. */
     private record Running<I, O>(
             long call, I input, @Nullable O answer) {}
 
@@ -20,8 +20,10 @@ final class RandomHistory<I, O> {
     private final Function<I, O> object;
 
     /**
-     * @param inputs what clients ask next
-     * @param object does one operation, at once
+     * Creates a generator for one object.
+     *
+     * @param inputs supplies the clients' requests
+     * @param object performs one operation atomically
      */
     RandomHistory(Random random, Supplier<I> inputs, Function<I, O> object) {
         this.random = random;
@@ -29,7 +31,11 @@ final class RandomHistory<I, O> {
         this.object = object;
     }
 
-    /** @param lost how likely a client gives up at each step, whether its operation is done or not */
+    /**
+     * Runs the clients and returns their history.
+     *
+     * @param lost the probability that a client gives up at a step, whether its operation took effect or not
+     */
     List<Operation<I, O>> of(int clients, int operations, double lost) {
         List<@Nullable Running<I, O>> running = new ArrayList<>();
         for (int i = 0; i < clients; i++) {

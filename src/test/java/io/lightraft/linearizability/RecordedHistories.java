@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
 /** Reads recorded histories in the two formats of porcupine's test data. */
 final class RecordedHistories {
 
-    /** For instance {@code INFO  jepsen.util - 2 :invoke :cas [3 0]}. */
+    /** Matches a line such as {@code INFO  jepsen.util - 2 :invoke :cas [3 0]}. */
     private static final Pattern REGISTER_LINE = Pattern.compile(
             "INFO\\s+jepsen\\.util - (\\d+)\\s+:(invoke|ok|fail|info)\\s+:(read|write|cas)\\s+(\\S.*?)\\s*");
 
-    /** For instance {@code {:process 0, :type :ok, :f :append, :key "0", :value "x"}}. */
+    /** Matches a line such as {@code {:process 0, :type :ok, :f :append, :key "0", :value "x"}}. */
     private static final Pattern KEY_VALUE_LINE = Pattern.compile(
             "\\{:process (\\d+), :type :(invoke|ok), :f :(get|put|append), :key \"(.*)\", :value (?:nil|\"(.*)\")}");
 
@@ -29,8 +29,8 @@ final class RecordedHistories {
     private RecordedHistories() {}
 
     /**
-     * A register under reads, writes and compare-and-set. A timeout of a read is a failure, one of the others leaves
-     * the outcome unknown; a compare-and-set that fails has found another value.
+     * Reads the history of a register with read, write and compare-and-set. A read that times out has failed; any other
+     * timeout leaves the outcome unknown. A compare-and-set that fails has found another value.
      */
     static List<Operation<RegisterModel.Input<Integer>, RegisterModel.Output<Integer>>> register(Path file) {
         History<RegisterModel.Input<Integer>, RegisterModel.Output<Integer>> history = new History<>();
@@ -73,7 +73,7 @@ final class RecordedHistories {
         return new RegisterModel.Value<>(value.equals("nil") ? null : Integer.valueOf(value));
     }
 
-    /** A key-value store under get, put and append; every operation has an answer. */
+    /** Reads the history of a key-value store with get, put and append. Every operation in it has an answer. */
     static List<Operation<KeyedInput<KeyValueModel.Input>, String>> keyValue(Path file) {
         History<KeyedInput<KeyValueModel.Input>, String> history = new History<>();
         Map<Integer, Long> running = new HashMap<>();

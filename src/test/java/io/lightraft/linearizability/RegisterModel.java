@@ -4,24 +4,24 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One value, empty at first, that can be read, written, and replaced if it is the expected one. */
+/** A model of a register that starts empty and has read, write and compare-and-set. */
 public record RegisterModel<V>()
         implements Model<RegisterModel.Value<V>, RegisterModel.Input<V>, RegisterModel.Output<V>> {
 
     public sealed interface Input<V> {}
 
-    /** Answered with a {@link Value}. */
+    /** Reads the register. The answer is a {@link Value}. */
     public record Read<V>() implements Input<V> {}
 
-    /** Answered with {@link Done} and true. */
+    /** Writes the register. The answer is {@link Done} with true. */
     public record Write<V>(V value) implements Input<V> {}
 
-    /** Answered with {@link Done}, and whether the value was the expected one. */
+    /** Replaces the value if it is the expected one. The answer is {@link Done}, which says whether it was. */
     public record CompareAndSet<V>(V expected, V replacement) implements Input<V> {}
 
     public sealed interface Output<V> {}
 
-    /** What the register holds; null for nothing. */
+    /** The value of the register; null if it is empty. */
     public record Value<V>(@Nullable V value) implements Output<V> {
 
         @Override

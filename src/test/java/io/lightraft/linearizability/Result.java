@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A verdict and its reasons.
  *
- * @param configurations how many different situations were looked at: the work it took
- * @param obstacle how far the partition went that decided the verdict; null if the verdict is OK
+ * @param configurations how many configurations were visited, as a measure of the work
+ * @param obstacle where the search got stuck in the partition that decided the verdict; null if the verdict is OK
  */
 public record Result<S, I, O>(
         Verdict verdict, long configurations, @Nullable Obstacle<S, I, O> obstacle) {
@@ -19,21 +19,21 @@ public record Result<S, I, O>(
     public record Step<S, I, O>(Operation<I, O> operation, S state) {}
 
     /**
-     * The first answer that can't be explained. Until it came the history is linearizable: all answers before it
-     * stand in the prefix. Operations that were answered later are open in the prefix, as they were at that time.
+     * The first answer that can't be explained. Up to that answer the history is linearizable, and all earlier answers
+     * are in the prefix. Operations that were answered later are open in the prefix, as they were at that time.
      *
      * <p>If the checker gave up, the prefix is the longest order it had found.
      *
      * @param partition which part of the object
      * @param prefix an order that explains all answers before that of the stuck operation
      * @param stuck the operation that can't be placed (or, if the checker gave up, was not)
-     * @param pending what else had been called by the time it returned, and is not in the prefix; empty if the checker
-     *     gave up
+     * @param pending the other operations called before the stuck one returned that are not in the prefix; empty if the
+     *     checker gave up
      */
     public record Obstacle<S, I, O>(
             Object partition, List<Step<S, I, O>> prefix, Operation<I, O> stuck, List<Operation<I, O>> pending) {}
 
-    /** The reasons, for people: several lines. */
+    /** Returns a readable explanation of the verdict, in one or more lines. */
     public String describe() {
         if (obstacle == null) {
             return verdict + " after " + configurations + " configurations";

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * Concurrent Objects", 1993) with the two improvements of Lowe ("Testing for Linearizability", 2017): an operation is
  * placed only when an answer has to be explained (just in time), and no configuration is entered twice.
  *
- * <p>What keeps it small beyond that:
+ * <p>These rules prune the search further:
  *
  * <ul>
  *   <li>An operation that only reads is placed as soon as its answer is right: it changes nothing, so it is in nobody's
  *       way, and the order without it is as good.
- *   <li>Open operations are options, never duties. So a configuration is not worth entering if another one with the
- *       same state and the same duties has used a subset of its open operations; and of several open operations with
- *       equal inputs, the first is used first.
+ *   <li>Open operations never have to be placed. So a configuration is not worth entering if another one with the
+ *       same state and the same placed answers has used a subset of its open operations. Of several open operations
+ *       with equal inputs, the first is used first.
  *   <li>A configuration from whose state the next read can't get its answer any more is a dead end.
  *   <li>The furthest configuration goes first, and among equals the one that used the fewest open operations, so that
  *       the subsets come before their supersets.
@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Search<S, I, O> {
 
-    /** How many comparisons of sets of open operations may be made for each configuration of the bound. */
+    /** How many comparisons of sets of open operations are allowed per configuration that the bound allows. */
     private static final long COMPARISONS = 100;
 
-    /** A configuration of which the operations with answers, or the open ones, are still to be tried. */
+    /** A configuration from which either the answered operations or the open ones are still to be tried. */
     private record Task<S, I, O>(Configuration<S, I, O> from, boolean openOnes, int spent, long number) {}
 
     private final Model<S, I, O> model;
@@ -83,7 +83,7 @@ final class Search<S, I, O> {
 
     private void tryAnswered(Configuration<S, I, O> from) {
         int[] pending = timeline.pending.get(from.next());
-        // Backwards: among equals the last one entered goes first, and that should be the one answered first.
+        // Go backwards: among equals the last one entered goes first, and that should be the one answered first.
         for (int i = pending.length - 1; i >= 0; i--) {
             int operation = pending[i];
             if (!from.placed().get(timeline.slot[operation])) {
@@ -102,7 +102,7 @@ final class Search<S, I, O> {
             }
             Operation<I, O> operation = timeline.open.get(i);
             Optional<S> state = after(from, operation);
-            // Without an effect it might as well not have happened.
+            // An open operation without an effect might as well not have happened.
             if (state.isPresent() && !state.get().equals(from.state())) {
                 BitSet spent = with(from.spent(), i);
                 enter(settle(new Configuration<>(from.next(), from.placed(), spent, state.get(), from, operation)));
@@ -124,7 +124,7 @@ final class Search<S, I, O> {
         return new Configuration<>(next, placed, from.spent(), state, from, timeline.answered.get(operation));
     }
 
-    /** Places what only reads and fits. */
+    /** Places every pending read-only operation whose answer fits the state. */
     private Configuration<S, I, O> settle(Configuration<S, I, O> configuration) {
         Configuration<S, I, O> settled = configuration;
         for (int read = fittingRead(settled); read >= 0; read = fittingRead(settled)) {
@@ -133,7 +133,7 @@ final class Search<S, I, O> {
         return settled;
     }
 
-    /** The number of a pending operation that only reads and fits, or -1. */
+    /** Returns the number of a pending read-only operation whose answer fits the state, or -1 if there is none. */
     private int fittingRead(Configuration<S, I, O> at) {
         if (at.next() == timeline.answered.size()) {
             return -1;
@@ -149,7 +149,7 @@ final class Search<S, I, O> {
         return -1;
     }
 
-    /** Whether the state rules out the next answer that only reads the object, and nothing left can help. */
+    /** Returns whether the state rules out the next read-only answer, and no remaining operation can change that. */
     private boolean isDeadEnd(Configuration<S, I, O> at) {
         int answers = timeline.answered.size();
         int read = at.next() == answers ? answers : timeline.readFrom[at.next()];
@@ -217,7 +217,7 @@ final class Search<S, I, O> {
         return configurations;
     }
 
-    /** The longest order found; all operations with an answer are in it if the verdict is OK. */
+    /** Returns the longest order found. If the verdict is OK, it has all answered operations. */
     List<Step<S, I, O>> order() {
         List<Step<S, I, O>> order = new ArrayList<>();
         for (@Nullable Configuration<S, I, O> at = furthest; at != null && at.last() != null; at = at.parent()) {
@@ -227,7 +227,7 @@ final class Search<S, I, O> {
         return order;
     }
 
-    /** The first operation in the order of the answers that the order found does not explain. */
+    /** Returns the earliest answered operation that the longest order found does not explain. */
     Operation<I, O> stuck() {
         return timeline.answered.get(furthest.next());
     }

@@ -17,33 +17,36 @@ import java.util.stream.IntStream;
  */
 final class Timeline<I, O> {
 
-    /** In the order of their answers. */
+    /** The answered operations, in the order of their answers. */
     final List<Operation<I, O>> answered;
 
-    /** In the order of their calls, without those that only read, which bind nobody. */
+    /** The open operations, in the order of their calls. Read-only ones are left out, as they constrain nothing. */
     final List<Operation<I, O>> open;
 
-    /** For each answer, what was called by then and had no answer before; ascending, so it comes first itself. */
+    /**
+     * For each answer, the operations called by then and not answered earlier. They are in ascending order, so the
+     * answer's own operation is first.
+     */
     final List<int[]> pending = new ArrayList<>();
 
     /** For each answer, how many open operations had been called by then. */
     final int[] openBy;
 
-    /** A small number for each answered operation, unlike that of any operation that is pending with it. */
+    /** A small number for each answered operation. Operations that are pending together have different numbers. */
     final int[] slot;
 
-    /** For each open operation, the last one before it with an equal input; -1 for none. */
+    /** For each open operation, the last earlier one with an equal input, or -1 if there is none. */
     final int[] twin;
 
-    /** For each answer, the first one from it on of an operation that only reads; the number of answers for none. */
+    /** For each answer, the first read-only answer at or after it, or the number of answers if there is none. */
     final int[] readFrom;
 
-    /** For each answer that {@link #helpersOf} was asked about, the result. */
+    /** Caches the results of {@link #helpersOf}, by answer. */
     private final Map<Integer, Helpers> helpers = new HashMap<>();
 
     private final Model<?, I, O> model;
 
-    /** Operations that may help to give an answer. */
+    /** The operations that may make an answer possible. */
     record Helpers(int[] answered, int[] open) {}
 
     Timeline(Model<?, I, O> model, List<Operation<I, O>> operations) {
@@ -112,7 +115,7 @@ final class Timeline<I, O> {
         }
     }
 
-    /** What was called before that answer came, and {@link Model#resets} the object towards it. */
+    /** Returns the operations called before this answer that may make it possible, by {@link Model#resets}. */
     Helpers helpersOf(int answer) {
         return helpers.computeIfAbsent(answer, key -> {
             Operation<I, O> read = answered.get(answer);

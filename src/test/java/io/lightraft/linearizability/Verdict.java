@@ -1,11 +1,11 @@
 package io.lightraft.linearizability;
 
-/** What the checker says of a history. */
+/** The checker's verdict on a history. */
 public enum Verdict {
     /** There is an order of the operations that explains every answer. */
     OK,
-    /** There is none: every order was tried, or is worse than one that was. */
+    /** No order explains every answer: each was tried, or is worse than one that was. */
     NOT_LINEARIZABLE,
-    /** None was found as far as the checker was allowed to look. */
+    /** The checker reached its bound before it found an order. */
     GAVE_UP
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** After {@code PRAGMA case_sensitive_like}, SQLite reads no schema any more that has LIKE in an index. */
+/** After {@code PRAGMA case_sensitive_like}, SQLite can no longer read a schema that has LIKE in an index. */
 class CaseSensitiveLikeTests {
 
     @TempDir

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client that has lost its session finds out by the key of its COMMIT what became of it. */
+/** A client that has lost its session uses the key of its COMMIT to find out whether it committed. */
 class CommitKeyTests {
 
     private static final Duration LONG = Duration.ofSeconds(30);
@@ -102,7 +102,10 @@ class CommitKeyTests {
         assertThat(ask().status()).isEqualTo(Status.UNKNOWN);
     }
 
-    /** Of many keys those are forgotten that are older than their time, so the oldest that is left is a little younger. */
+    /**
+     * When there are many keys, those past their lifetime are dropped. So the oldest remaining key is a little younger
+     * than that lifetime.
+     */
     @Test
     void oneThatNeverCameIsKnownNotToHaveOnABusyClusterToo() throws SQLException {
         begun().commit(TransactionClient.keyOfCommit("jdbc:2"), Deadline.in(LONG), LONG);

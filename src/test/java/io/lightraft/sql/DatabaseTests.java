@@ -337,7 +337,7 @@ class DatabaseTests {
                 .containsExactly(broken, "columns [a]", "row [1]", "end");
     }
 
-    /** What stands before the first word is no business of SQLite's: it would take some of it for something else. */
+    /** SQLite must not get the text before a statement's first word, because it would read some of it differently. */
     @Test
     void givesSqliteWhatTheRulesHaveJudged() throws IOException {
         execute(false, "CREATE TABLE t(a)", "CREATE VIRTUAL TABLE f USING fts5(a)");
@@ -494,7 +494,7 @@ class DatabaseTests {
         assertThat(node.proposals).isEqualTo(proposals);
     }
 
-    /** As after a pause of the process: by its clock, the replica's own deadline comes later than the caller's. */
+    /** After a pause of the process, the replica's own deadline can come later than the caller's. */
     @Test
     void saysThatTheOutcomeIsUnknownWhenTheReplicaDoesNotAnswerInTime() {
         node.mute = true;

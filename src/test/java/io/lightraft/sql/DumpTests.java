@@ -24,16 +24,16 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What {@code .dump} and its like write gives the same tables as in plain SQLite, however it is sent, and on a node that
- * applies it later at one go.
+ * Checks that the output of {@code .dump} and similar tools gives the same tables as in plain SQLite, however it is
+ * sent. The same must hold on a node that applies it later all at once.
  */
 class DumpTests {
 
     private enum Way {
         ONE_BY_ONE,
-        /** As what has been piped into nc. */
+        /** All statements together, as if piped into nc. */
         TOGETHER,
-        /** As a file in the body of a request. */
+        /** One string, like a file in the body of a request. */
         AS_ONE_STRING
     }
 

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All that SQLite has: programs send many of them with each connection, and read the answers of some. */
+/** Tries every PRAGMA of SQLite. Programs send many of them on each connection, and read the answers of some. */
 class EveryPragmaTests {
 
-    /** Which tell of the connection that answers, or of what was written before. */
+    /** PRAGMAs whose answer depends on the connection, or on earlier writes. */
     private static final Set<String> OF_CONNECTION = Set.of(
             "database_list", "data_version", "function_list", "journal_size_limit", "module_list", "synchronous");
 
@@ -54,7 +54,7 @@ class EveryPragmaTests {
         void give(Session session, Statement pragma, ResultSink sink) throws IOException;
     }
 
-    /** What the last statement of a session gives. */
+    /** Runs a PRAGMA in a new session, and returns the session's last result. */
     private StatementResult last(Door door, Statement pragma) throws IOException {
         Session session = new Session();
         Collector results = new Collector(session);
@@ -159,10 +159,10 @@ class EveryPragmaTests {
         assertThat(rows(run("PRAGMA foreign_keys"))).isEqualTo(List.of(List.of(0L)));
     }
 
-    /** Programs ask for it to learn whether what they keep in memory is still true. */
+    /** Programs use data_version to learn whether what they have cached is still valid. */
     @Test
     void dataVersionChangesWithEachWriteWhicheverConnectionAnswers() throws IOException {
-        Session holder = new Session(); // of the reader that has answered so far
+        Session holder = new Session(); // holds the reader that has answered so far
         StatementResult before = run("PRAGMA data_version");
         database.run(holder, Statement.of("BEGIN READONLY"), READING, new RecordingSink());
         database.run(holder, Statement.of("SELECT 1"), READING, new RecordingSink());

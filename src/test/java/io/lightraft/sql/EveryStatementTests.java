@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every kind of statement that SQLite's grammar has, typed by a person. */
+/** Runs every kind of statement in SQLite's grammar, as a person would type it. */
 class EveryStatementTests {
 
     @TempDir

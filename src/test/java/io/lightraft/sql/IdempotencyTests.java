@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a write with an idempotency key does the second time. */
+/** Checks what a write with an idempotency key does when it is sent again. */
 class IdempotencyTests {
 
     private static final long NOON = 1_700_000_000_000L;

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A process with its state open, readers and a write-ahead log beside it, installs a snapshot. It is stopped at each
- * system call that writes to a file, makes something durable or gives it a name; what lies on the disk then is what a
- * kill would leave there. A start makes the old or the new of it, state, log and membership together.
+ * A process installs a snapshot while its database is open, with readers and a write-ahead log. It is stopped at each
+ * system call that writes, syncs or names a file, so the disk holds what a kill would leave. A restart from there must
+ * find the state, log and membership either all old or all new.
  */
 @Tag("thorough")
 class InstallCrashTests {

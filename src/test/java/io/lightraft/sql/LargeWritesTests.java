@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What takes more work than an entry may is run first as a transaction; what is longer goes through the log in parts. */
+/**
+ * A write that takes more work than an entry may is first run as a transaction. A write that is too long for an entry
+ * goes through the log in parts.
+ */
 @Tag("thorough")
 class LargeWritesTests {
 
@@ -44,7 +47,7 @@ class LargeWritesTests {
         run("CREATE TABLE t(a INTEGER PRIMARY KEY, b UNIQUE)");
     }
 
-    /** A node that applies all of it in one batch has to come to the same. */
+    /** A node that applies the whole log in one batch must reach the same state. */
     @AfterEach
     void close() {
         node.close();
@@ -91,12 +94,12 @@ class LargeWritesTests {
         assertThat(run("SELECT b FROM t")).containsExactly("columns [b]", "row [before]", "row [behind]", "end");
     }
 
-    /** What is behind a write that Lightraft refused may rely on it. */
+    /** The statements after a write that Lightraft refused may depend on that write. */
     @Test
     void aRefusalEndsWhatWasSentWithIt() throws IOException {
         run(ROWS + " INSERT INTO t SELECT n, n FROM r");
         for (String first :
-                List.of("UPDATE t SET b = -a", "UPDATE t SET b = -a WHERE a = 1")) { // a heavy one, and another
+                List.of("UPDATE t SET b = -a", "UPDATE t SET b = -a WHERE a = 1")) { // a heavy and a light one
             RecordingSink sink = new RecordingSink();
             List<List<ParsedStatement>> lines = Stream.of(
                             first, "INSERT INTO t VALUES(9223372036854775807, 'last')", "INSERT INTO t(b) VALUES('x')")
@@ -108,7 +111,7 @@ class LargeWritesTests {
         assertThat(run("SELECT max(a) FROM t")).contains("row [20000]");
     }
 
-    /** Its parts are gone by then, so that it can't be recognized: only its client can send it again. */
+    /** The write's parts are gone by then, so a repeat can't be recognized. Only its client can send it again. */
     @Test
     void aWriteOfSeveralEntriesWithAKeyIsNotProposedAgain() throws IOException {
         node.repeats = true;
@@ -180,7 +183,7 @@ class LargeWritesTests {
         run("CREATE TABLE commented(a /* " + "x".repeat(6_000) + " */)");
         node.database.commands().changeSettings(Map.of("statementBytes", 5_000L), TIMEOUT);
         assertThat(run("INSERT INTO commented VALUES(1)")).containsExactly("changed 1 1");
-        assertThat(run("SELECT * FROM commented")).contains("row [1]"); // and the node starts again, as after each test
+        assertThat(run("SELECT * FROM commented")).contains("row [1]"); // and close() checks that the node restarts
     }
 
     @Test
@@ -199,7 +202,7 @@ class LargeWritesTests {
     void aWriteThatNeverEndsIsEndedByItsClient() throws IOException {
         RecordingSink sink = new RecordingSink();
         node.database.run(session, Statement.of(ENDLESS), SOON, sink);
-        // A result, as clients repeat what is busy, and this would take as long again.
+        // The timeout is a result, because clients retry when the node is busy, and a retry would take as long.
         assertThat(sink.lines)
                 .containsExactly("failed -13 execute timeout: nothing was done, as it took longer than 300"
                         + " ms (workMs, or the client's own limit)");
@@ -239,7 +242,7 @@ class LargeWritesTests {
         assertThat(run("SELECT count(*), sum(length(b)) FROM t")).contains("row [5, 4500005]");
     }
 
-    /** As the limits are the cluster's. */
+    /** The limits are settings of the cluster, so changing them needs no restart. */
     @Test
     void limitsChangeWhileTheClusterRuns() throws IOException {
         node.database.commands().changeSettings(Map.of("statementBytes", 1_000_000L, "foreignKeys", 1L), TIMEOUT);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Calls that would take SQLite minutes to hours, in one instruction that nothing interrupts. */
+/** Tests function calls that would take SQLite minutes to hours, in one instruction that can't be interrupted. */
 @Timeout(60)
 class LongTextStatementsTests {
 

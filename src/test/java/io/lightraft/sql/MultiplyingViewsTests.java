@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each of the last views has a query that SQLite would need gigabytes to prepare. */
+/** Tests views built on views, where SQLite would need gigabytes to prepare the query of each of the last ones. */
 @Timeout(60)
 class MultiplyingViewsTests {
 

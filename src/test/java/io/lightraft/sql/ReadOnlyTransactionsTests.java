@@ -22,7 +22,7 @@ class ReadOnlyTransactionsTests {
     @TempDir
     Path directory;
 
-    /** With two readers, of which one may be held. */
+    /** The node has two readers, and a transaction may hold one of them. */
     private SingleNode node;
 
     private final Session session = new Session();

@@ -62,7 +62,7 @@ class ReaderPoolTests {
         return new RequestContext(session, ReadOptions.DEFAULT, Deadline.in(timeout), timeout);
     }
 
-    /** Counts rows, and does something at the first. */
+    /** Counts rows, and calls {@code first()} at the first row. */
     private static class Counter implements ResultSink {
         long rows;
 
@@ -101,7 +101,7 @@ class ReaderPoolTests {
             @Override
             public void row(@Nullable Object[] values) throws IOException {
                 super.row(values);
-                if (rows % 50_000 == 0) { // 800 MB would have come together if they were held
+                if (rows % 50_000 == 0) { // the rows would add up to 800 MB if they were kept
                     System.gc();
                     Runtime runtime = Runtime.getRuntime();
                     most[0] = Math.max(most[0], runtime.totalMemory() - runtime.freeMemory());
@@ -349,7 +349,7 @@ class ReaderPoolTests {
         assertThat(stolen).doesNotExist();
     }
 
-    /** A thread of its own for each: the common pool may have only one. */
+    /** Runs the work in a new thread, because the common pool may have only one. */
     private static CompletableFuture<Void> inThread(Runnable work) {
         return CompletableFuture.runAsync(work, task -> new Thread(task).start());
     }

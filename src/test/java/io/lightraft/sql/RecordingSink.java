@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down what it is told, one line per call. */
+/** A result sink that records each call as one line. */
 class RecordingSink implements ResultSink {
 
     final List<String> lines = new ArrayList<>();

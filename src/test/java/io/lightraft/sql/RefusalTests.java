@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What can't be equal on every node is refused, with a text that says why, and what to do instead. */
+/** A statement that could differ between nodes is refused, with a message that says why and what to do instead. */
 class RefusalTests {
 
     @TempDir

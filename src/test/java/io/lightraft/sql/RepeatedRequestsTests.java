@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A request with an idempotency key that can't be one entry of the log, as it has savepoints: the second time it gives what
- * it gave the first time, and does nothing.
+ * Tests requests with an idempotency key that can't be one log entry because they have savepoints. Sent again, such a
+ * request returns its first results and does nothing.
  */
 class RepeatedRequestsTests {
 
@@ -84,7 +84,7 @@ class RepeatedRequestsTests {
         int before = node.readIndexes;
         CompletableFuture<List<String>> late =
                 CompletableFuture.supplyAsync(() -> request(new Session(), key, statements));
-        await().until(() -> node.readIndexes >= before + 2); // it has looked for its key, and waits to write
+        await().until(() -> node.readIndexes >= before + 2); // it has looked up its key, and waits to write
         return late;
     }
 
@@ -103,7 +103,7 @@ class RepeatedRequestsTests {
         }
     }
 
-    /** Its client has had no answer in time, and sends it again. */
+    /** The client got no answer in time, and sends the request again. */
     @Test
     void givesThemToACopyThatCameWhileTheFirstWaited() throws Exception {
         CompletableFuture<List<String>> late = whileOthersWrite("k", REQUEST);
@@ -147,7 +147,7 @@ class RepeatedRequestsTests {
                 .allMatch(line -> line.startsWith("failed " + IdempotencyStore.NOT_KEPT));
     }
 
-    /** Each node has another answer to these, so none can be remembered. */
+    /** Each node answers these statements differently, so their results can't be stored with the key. */
     @Test
     void whatOnlyOneNodeAnswersIsRefused() {
         assertThatThrownBy(() -> request(new Session(), "k", "INSERT INTO t(v) VALUES(1)", "EXPLAIN SELECT 1"))

@@ -45,7 +45,7 @@ class RequestLogTests {
         node.close();
     }
 
-    /** What was counted for a statement, such as {@code WRITE DONE}. */
+    /** Runs a statement and returns what was counted for it, such as {@code WRITE DONE}. */
     private List<String> counted(String sql) {
         return counted(sql, Duration.ofSeconds(30));
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Statements that SQLite would need gigabytes to prepare, and can't be kept from it. */
+/** Tests statements that SQLite would need gigabytes to prepare. SQLite itself can't be stopped from trying. */
 @Timeout(60)
 class SchemaChecksTests {
 
@@ -110,7 +110,7 @@ class SchemaChecksTests {
         assertThat(run("DELETE FROM d")).containsExactly("changed 0 1");
     }
 
-    /** A copy as SQL, or the comparison of all nodes, reads all columns. */
+    /** A dump as SQL and the comparison of all nodes both read every column, including generated ones. */
     @Test
     void areNotMadeOfGeneratedColumns() throws IOException {
         StringBuilder table = new StringBuilder("CREATE TABLE g(x0");

@@ -35,21 +35,24 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A session on node 1, whose transaction runs on node 0 until that one is frozen: it takes requests and says nothing. */
+/**
+ * Tests a session on node 1 whose transaction runs on node 0. Then node 0 freezes: it accepts requests and never
+ * answers.
+ */
 class SessionTransactionsTests {
 
     private static final NodeId HERE = NodeId.of(1);
     private static final Duration TIMEOUT = Duration.ofMillis(400);
     private static final Duration LONG = Duration.ofSeconds(30);
 
-    /** A client's own deadline is one for waiting, and then one for the work. */
+    /** A client's deadline is one timeout for waiting plus one for the work. */
     private static final Duration BOTH = TIMEOUT.plus(TIMEOUT);
 
     private static final String LEADER_CHANGED = "the transaction was rolled back: the leader changed. Begin it again.";
 
     private enum Leader {
         WELL,
-        /** It does what it is asked, but nobody hears of it. */
+        /** The leader carries out requests, but its answers are lost. */
         SILENT,
         FROZEN
     }
@@ -144,7 +147,7 @@ class SessionTransactionsTests {
         return String.join("\n", sink.lines);
     }
 
-    /** Node 0 goes wrong once the transaction has written. */
+    /** Begins a transaction and writes in it, then puts node 0 into the given state. */
     private void write(Leader then) {
         run("BEGIN", LONG);
         assertThat(run("INSERT INTO t VALUES(1)", LONG)).isEqualTo("changed 1 1");
@@ -163,7 +166,7 @@ class SessionTransactionsTests {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
-    /** The session's node may have applied more than the leader has, where the transaction runs. */
+    /** The session's node may have applied more entries than the leader, which runs the transaction. */
     @Test
     void aPragmaAtTheBeginningSeesWhatWasAcknowledgedBefore() throws Exception {
         node.commitElsewhere("INSERT INTO t VALUES(1)");
@@ -197,7 +200,7 @@ class SessionTransactionsTests {
         assertThat(rows()).isEqualTo("[[1]]");
     }
 
-    /** As applications do with threads of their own, which call the engine. */
+    /** Applications call the engine from their own threads, and may interrupt those threads. */
     @ParameterizedTest
     @EnumSource(names = {"WELL", "SILENT"})
     void whoIsInterruptedHearsWhatBecameOfTheCommit(Leader then) {
@@ -304,7 +307,7 @@ class SessionTransactionsTests {
         assertThat(sink.lines.toString()).contains("the transaction was rolled back: the leader");
     }
 
-    /** The leader goes on, and has ended what nobody could tell it to end. */
+    /** Lets the leader continue, after it has ended the transactions that nobody could tell it to end. */
     private void thaw() {
         node.transactions.suspend();
         node.transactions.resume();
@@ -328,7 +331,7 @@ class SessionTransactionsTests {
                     return run("SELECT 1", LONG);
                 },
                 threads);
-        leader = HERE; // where it needs no call
+        leader = HERE; // this node leads now, so no call is needed
         assertThat(first).succeedsWithin(Duration.ofSeconds(5)).asString().contains("1");
         assertThat(run("COMMIT", LONG)).doesNotContain("rolled back");
     }

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each setting of a session, before, between and behind others, however statements are given: as in plain SQLite. */
+/**
+ * Checks that each session setting works as in plain SQLite: before, between and after other statements, and however
+ * the statements are sent.
+ */
 class SettingPlacesTests {
 
     private static final List<String> SCHEMA = List.of(
@@ -37,7 +40,7 @@ class SettingPlacesTests {
 
     private static final List<String> READS = List.of("SELECT a FROM t", "SELECT a FROM t WHERE a LIKE 'X' ORDER BY a");
 
-    /** None fails, and each setting that concerns writes changes what one of them gives. */
+    /** Statements that never fail. Each setting that affects writes changes the result of one of them. */
     private static final List<String> WRITES = List.of(
             "INSERT OR IGNORE INTO t VALUES('bad')",
             "INSERT INTO n VALUES(0)",
@@ -47,7 +50,7 @@ class SettingPlacesTests {
             "DELETE FROM p",
             "SELECT count(*) FROM c");
 
-    /** What takes longer, or fails, by the setting that it is of. */
+    /** Extra statements for single settings, because these statements take longer or can fail. */
     private static final Map<Setting, List<String>> OWN_WRITES = Map.of(
             Setting.LEGACY_ALTER_TABLE,
             List.of(
@@ -113,7 +116,7 @@ class SettingPlacesTests {
                 List<String> here = run(way, script);
                 List<String> there = runPlain(script, way, ends);
                 String failure = there.get(there.size() - 1);
-                if (ends && failure.startsWith(FAILED)) { // what came before may be told, and may not
+                if (ends && failure.startsWith(FAILED)) { // earlier results may or may not be reported
                     assertThat(here).as("%s, %s", setting, begin).contains(failure);
                 } else {
                     assertThat(here).as("%s, %s, %s", setting, begin, script).isEqualTo(there);
@@ -188,7 +191,7 @@ class SettingPlacesTests {
         try (PlainSqlite plain = new PlainSqlite(plainFile)) {
             for (String sql : script) {
                 if (way == Way.ATOMIC_REQUEST
-                        && shown.size() == 2) { // settings before all others count as before BEGIN
+                        && shown.size() == 2) { // leading settings count as before BEGIN
                     plain.result(Statement.of("BEGIN"));
                 }
                 Statement statement = Statement.of(sql.replace(" READONLY", ""));
@@ -211,7 +214,7 @@ class SettingPlacesTests {
         return shown.startsWith("failed 8 ") ? "failed, as it is read-only" : shown;
     }
 
-    /** A node that gets the same entries all at once ends with the same rows. */
+    /** Asserts that a node that applies the same entries in one batch ends up with the same rows. */
     private void assertNothingIsLeftBehind() throws Exception {
         Path file = directory.resolve("other.sqlite");
         try (SqliteStateMachine other = SqliteStateMachine.open(file, ClusterLimits.DEFAULT)) {

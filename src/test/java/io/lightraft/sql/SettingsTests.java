@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a session sets by PRAGMA holds for what it does, on every node, and for nobody else. */
+/** A session's PRAGMA settings apply to its own statements on every node, and to no other session. */
 class SettingsTests {
 
     private static final ClusterLimits ENFORCED = ClusterLimits.DEFAULT.withForeignKeys(true);
@@ -193,7 +193,7 @@ class SettingsTests {
         assertThat(here).isEqualTo(there);
     }
 
-    /** Without rowids, which plain SQLite doesn't tell here, and whatever says that there is nothing to tell. */
+    /** Normalizes an answer: drops the rowid, which plain SQLite doesn't report here, and makes empty answers equal. */
     private static String shown(String sql, String answer) {
         if (answer.startsWith("changed")) {
             return SqlHead.of(sql).countsRows() ? answer.split(" ")[1] : "done";
@@ -271,7 +271,7 @@ class SettingsTests {
         assertThat(node.proposals).isEqualTo(proposals + 1);
     }
 
-    /** Those before the first other statement count as sent before BEGIN, the others do nothing. */
+    /** Settings at the start of an atomic request count as sent before BEGIN. Later ones have no effect. */
     @Test
     void ofAnAtomicRequestCountAtItsBeginning() throws IOException {
         assertThat(execute(
@@ -309,7 +309,7 @@ class SettingsTests {
         assertThat(run("PRAGMA foreign_keys")).as("not within a transaction").contains("row [0]");
     }
 
-    /** As with {@code .login}. */
+    /** A session's rights can change, for example with {@code .login}. */
     @Test
     void stayWithoutTheLimitsOfAUserWhoMayOnlyRead() throws IOException {
         session.forbidWrites(true);
@@ -320,12 +320,12 @@ class SettingsTests {
         assertThat(run("INSERT INTO p VALUES(1)")).isEqualTo("changed 1 1");
     }
 
-    /** The release before leaves it to the nodes to answer, and its nodes have to agree. */
+    /** The previous release leaves these PRAGMAs for the nodes to answer from the log, so all nodes must agree. */
     @Test
     void areToldByEntriesAsSqliteTellsThem() {
         Set<Setting> told = EnumSet.allOf(Setting.class);
         told.remove(Setting.CASE_SENSITIVE_LIKE); // has no answer
-        told.remove(Setting.QUERY_ONLY); // is in no entry
+        told.remove(Setting.QUERY_ONLY); // never appears in an entry
         for (Setting setting : told) {
             String pragma = "PRAGMA " + setting.pragma();
             StatementResult answer =
@@ -381,7 +381,7 @@ class SettingsTests {
                 .isInstanceOf(StatementResult.Changed.class);
     }
 
-    /** Of a user who may not write: see the package server.access. */
+    /** This is the session of a user who may not write; see the package server.access. */
     @Test
     void aSessionThatMayOnlyReadHasNoWayToWrite() throws IOException {
         session.forbidWrites(true);

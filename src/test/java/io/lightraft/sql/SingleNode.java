@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A real state machine with readers, and a log that is committed at once; it can be made to lag like a follower. */
+/** A real state machine with readers, and a log that commits at once. It can be made to lag like a follower. */
 public final class SingleNode implements Replicator<List<StatementResult>>, AutoCloseable {
 
     public final SqliteStateMachine machine;
@@ -31,7 +31,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     public final Database database;
     final RequestLog requests = new RequestLog(Duration.ZERO);
     final List<CommittedEntry> unapplied = new ArrayList<>();
-    /** All that is applied, for another node to apply. */
+    /** All entries applied so far, so that another node can apply them. */
     public final List<CommittedEntry> committed = new ArrayList<>();
 
     NodeRole role = NodeRole.LEADER;
@@ -40,16 +40,16 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     Duration leaderContactAge;
 
     public boolean quorum = true;
-    /** Until it is completed, nobody gets the right to write. */
+    /** Nobody gets the write lock until this future completes. */
     public CompletableFuture<?> othersWrite = CompletableFuture.completedFuture(null);
 
     public @Nullable WriteLock<List<StatementResult>> lastLock;
-    /** Proposes again what may come twice, as after a snapshot that may hold it. */
+    /** Whether repeatable commands are proposed twice, as after a snapshot that may contain them. */
     boolean repeats;
-    /** Takes writes and never answers. */
+    /** Whether the node accepts writes and never answers. */
     boolean mute;
 
-    /** Comes before each proposal is taken. */
+    /** Runs before each proposal is accepted. */
     public Runnable onProposal = () -> {};
 
     int proposals;
@@ -80,7 +80,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
                 requests);
     }
 
-    /** Committed elsewhere, not yet applied here. */
+    /** Adds an entry that is committed but not yet applied on this node. */
     public void commitElsewhere(String... statements) {
         unapplied.add(log.entry(statements));
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In the tables a word stands for a statement, and {@code |} ends what one failure leaves out. */
+/** In the tables each word stands for a statement. A failure skips the statements up to the next {@code |}. */
 class StatementPlanTests {
 
     private static final IdempotencyKey KEY = IdempotencyKey.of("k", List.of(), false);
@@ -90,7 +90,10 @@ class StatementPlanTests {
         }
     }
 
-    /** Such as {@code entry 2, alone}; a star where the first failure ends the step, two where it undoes it. */
+    /**
+     * Describes a plan's steps, such as {@code entry 2, alone 1}. One star means that the first failure ends the step,
+     * and two mean that it rolls the step back.
+     */
     private static String steps(StatementPlan plan, Success session) throws IOException {
         List<String> steps = new ArrayList<>();
         int at = 0;

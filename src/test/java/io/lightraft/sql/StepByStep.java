@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Stops a process at each system call that writes to a file, makes something durable or gives it a name. What lies on the
- * disk then is what a kill would leave there.
+ * Stops a process at each system call that writes, syncs or names a file. At that moment the disk holds what a kill
+ * would leave.
  */
 public final class StepByStep {
 
@@ -28,21 +28,23 @@ public final class StepByStep {
 
     private StepByStep() {}
 
-    /** Called by the process: what follows is done step by step. */
+    /** Called by the child process where the stepping should begin. */
     public static void begin() throws IOException {
         System.out.println(READY);
         System.in.read();
     }
 
-    /** Called by the process when it is done. */
+    /** Called by the child process when it is done. */
     public static void end() {
         System.out.println(DONE);
         Runtime.getRuntime().halt(0);
     }
 
     /**
-     * @param program its main method is given the directory
-     * @return copies of the directory, beside it, one for each step; all from before the step
+     * Runs a program step by step.
+     *
+     * @param program the class to run; its main method is given the directory
+     * @return a copy of the directory from before each step; the copies are next to the directory
      */
     public static List<Path> run(Class<?> program, Path data) throws Exception {
         Process process = new ProcessBuilder(
@@ -114,7 +116,7 @@ public final class StepByStep {
         return strace;
     }
 
-    /** False when the process has ended instead. */
+    /** Waits for the process to stop again. Returns false if it has ended instead. */
     private static boolean awaitStop(Process follower, Path trace, int before) {
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))

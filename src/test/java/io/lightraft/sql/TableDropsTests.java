@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A table is rebuilt that another one refers to, in each way in which migrations come. */
+/** Rebuilds a table that another table refers to, in each of the ways that migrations are sent. */
 class TableDropsTests {
 
     private static final String[] REBUILD = {
@@ -39,7 +39,7 @@ class TableDropsTests {
 
     private SingleNode node;
 
-    /** As libSQL's clients begin. */
+    /** A session with foreign keys on, as libSQL's clients start. */
     private final Session session = new Session(Settings.NONE.with(Setting.FOREIGN_KEYS, true));
 
     @BeforeEach
@@ -101,7 +101,7 @@ class TableDropsTests {
                 },
                 test -> {
                     test.run("BEGIN");
-                    test.run("DROP TABLE p"); // its first statement takes the lock, and the snapshot then
+                    test.run("DROP TABLE p"); // the first statement takes the lock, then the snapshot
                     test.run("CREATE TABLE p(id INTEGER PRIMARY KEY)");
                     test.run("INSERT INTO p VALUES(1), (2)");
                     test.run("COMMIT");
@@ -148,7 +148,7 @@ class TableDropsTests {
         assertThat(run("SELECT count(*) FROM c")).contains("row [3]");
     }
 
-    /** As Knex does around a migration, in which it counts on SQLite's default. */
+    /** Knex turns foreign keys off and on again around a migration, in which it relies on SQLite's default. */
     @Test
     void leaveThemAloneAlsoWhereForeignKeysWereOffForAWhile() throws IOException {
         run("PRAGMA foreign_keys = OFF");
@@ -174,7 +174,7 @@ class TableDropsTests {
         assertThat(run("SELECT count(*) FROM c")).contains("row [0]");
     }
 
-    /** At whichever of the statements that are sent for it. */
+    /** The transaction may reach its limit at any of the statements that are sent for a DROP. */
     @Test
     void sayWhenTheirTransactionEnds() throws IOException {
         Set<String> ends = new HashSet<>();

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * SQLite finds rows in the order of its plan, and gives out ids in that order. So what a transaction shows is planned as it
- * will be where it is applied.
+ * SQLite finds rows in the order of its query plan, and assigns ids in that order. So a transaction's statements must
+ * get the same plan on the leader as later, when they are applied.
  */
 class TransactionPlansTests {
 
@@ -84,7 +84,7 @@ class TransactionPlansTests {
         showsWhatItCommits("INSERT INTO made(a, b) SELECT x.v, y.v FROM x JOIN y ON x.k = y.k");
     }
 
-    /** For a long pattern LIKE is replaced by one that no index helps. */
+    /** For a long pattern, LIKE is replaced by a function that can't use an index. */
     @ParameterizedTest
     @ValueSource(
             strings = {

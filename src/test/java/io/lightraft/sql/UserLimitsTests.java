@@ -27,7 +27,7 @@ class UserLimitsTests {
 
     private static final String ENDLESS = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) ";
 
-    /** For others who write, which counts apart: longer than a test may take. */
+    /** How long to wait for other writers, which is a separate limit. It is longer than a test may take. */
     private static final Duration WAIT = Duration.ofMinutes(1);
 
     @TempDir

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A backup under a name that has an older one. */
+/** Tests writing a backup to a file name that already holds an older backup. */
 class BackupFileTests {
 
     @TempDir
@@ -66,7 +66,10 @@ class BackupFileTests {
         assertThat(directory).isDirectoryNotContaining(other -> !other.equals(file));
     }
 
-    /** As a program leaves it that wrote to the copy, and was killed; the copy itself may have been removed since. */
+    /**
+     * A program that wrote to the old backup and was killed leaves a write-ahead log. The backup itself may have been
+     * removed since.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anOldWriteAheadLogBringsNothingBack(boolean removed) throws Exception {
@@ -130,7 +133,7 @@ class BackupFileTests {
         assertHoldsToday();
     }
 
-    /** As one that runs each night, and takes longer than a day. */
+    /** Two backups overlap if a nightly backup takes longer than a day. */
     @Test
     void twoAtATimeBothEndWithAWholeFile() throws Exception {
         BackupFile.write(new ByteArrayInputStream(today), file);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupsTests {
 
-    /** Of everything something that is easily lost on the way. */
+    /** A database with a sample of everything that a backup could easily lose. */
     private static final List<String> DATABASE = List.of(
             "CREATE TABLE t(a INTEGER PRIMARY KEY AUTOINCREMENT, \"b \"\"c\" TEXT, d, e AS (a * 2) STORED)",
             "INSERT INTO t VALUES(7, 'it''s' || char(10) || ';', x'00ff'), (9, 'a' || char(0) || 'b', 0.1)",

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Bytes of a database are changed at random, as disks do it: it is refused, or no write that follows ends a node. */
+/** Corrupts random bytes of a database, as a disk might. Either the load is refused, or no later write stops a node. */
 @Tag("thorough")
 class DamagedFilesTests {
 
@@ -97,9 +97,9 @@ class DamagedFilesTests {
                 try {
                     sql.run(write);
                 } catch (SqlFailure answered) {
-                    // As long as the node goes on, any answer will do.
+                    // Any answer will do, as long as the node keeps running.
                 } catch (FailedEntryException e) {
-                    break; // all nodes agree to leave the entry out, and go on
+                    break; // all nodes agree to skip the entry, and continue
                 } catch (RuntimeException e) {
                     throw new AssertionError("seed " + seed + ": " + write, e);
                 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code load} reads of a database that somebody uses, or used when it was killed. */
+/** Checks what {@code load} reads from a database that is in use, or whose process was killed. */
 class DatabaseSnapshotTests {
 
     private static final int ACCOUNTS = 20_000;
@@ -58,7 +58,7 @@ class DatabaseSnapshotTests {
         }
     }
 
-    /** The files as a killed process leaves them. */
+    /** Copies the database's files as a killed process would leave them. */
     private Path killed(String... suffixes) throws IOException {
         Path folder = Files.createDirectories(directory.resolve("killed"));
         for (String suffix : suffixes) {
@@ -92,7 +92,7 @@ class DatabaseSnapshotTests {
     @Test
     void theyComeWhereSqliteCanMakeNoFileBesideTheDatabase() throws Exception {
         Path file = killedWithRowsInItsWriteAheadLog();
-        Files.createDirectory(Path.of(file + "-shm")); // a user's rights would not hold back root
+        Files.createDirectory(Path.of(file + "-shm")); // file permissions would not stop root
         assertThat(snapshot(file, "SELECT count(*) FROM t")).isEqualTo("2");
         assertThat(Path.of(file + "-wal")).exists();
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A load of 3 MiB that can't be packed: in the log, in the database, and unpacked it takes 9 MiB. */
+/** The load is 3 MiB and can't be compressed, so it needs 9 MiB: in the log, in the database, and unpacked. */
 class DiskSpaceOnNodesTests {
 
     private static final long MIB = 1 << 20;

@@ -34,8 +34,8 @@ import org.sqlite.Collation;
 import org.sqlite.Function;
 
 /**
- * Files of applications in which something is wrong: what SQLite could still use of them a cluster can use, and no write
- * that follows ends a node.
+ * Loads application databases that have something wrong with them. A cluster must be able to use whatever SQLite could
+ * still use, and no later write may stop a node.
  */
 class ForeignDatabaseTests {
 
@@ -58,7 +58,7 @@ class ForeignDatabaseTests {
         sql = new SqlSession(node.database, ReadOptions.DEFAULT);
     }
 
-    /** A node that was down meanwhile comes to the same. */
+    /** A node that was down in the meantime must reach the same state. */
     @AfterEach
     void close() throws Exception {
         sql.close();
@@ -91,7 +91,7 @@ class ForeignDatabaseTests {
         return all.toString();
     }
 
-    /** A table t with three rows, and what the statements add, on a connection of an application. */
+    /** Creates an application's database: a table t with three rows, plus whatever the statements add. */
     private Path file(String... statements) throws SQLException {
         Path file = directory.resolve("app.sqlite");
         try (Connection application = DriverManager.getConnection("jdbc:sqlite:" + file);
@@ -132,7 +132,7 @@ class ForeignDatabaseTests {
         }
     }
 
-    /** Whatever they answer: a failure of the node would come out here. */
+    /** Runs statements and ignores their answers. A failure of the node itself would be thrown here. */
     private void write(String... statements) {
         for (String statement : statements) {
             try {
@@ -194,7 +194,7 @@ class ForeignDatabaseTests {
         assertThat(sql.run("CREATE TABLE next(a)")).isNotNull();
     }
 
-    /** Gives an index the entries of another one, which quick_check doesn't see. */
+    /** Gives an index the entries of another index. quick_check doesn't detect that. */
     private static void exchangeIndexes(Path file) throws SQLException {
         try (Connection plain = DriverManager.getConnection("jdbc:sqlite:" + file);
                 Statement statement = plain.createStatement()) {
@@ -259,7 +259,7 @@ class ForeignDatabaseTests {
         assertThat(sql.rows("SELECT count(*) FROM c")).containsExactly(List.of(500L));
     }
 
-    /** With a virtual table that can't be opened, each table is checked alone, and SQLite stops at 100 messages. */
+    /** If a virtual table can't be opened, each table is checked separately, and SQLite stops at 100 messages. */
     @Test
     void manySuchRowsHideNoBrokenIndex() throws Exception {
         Path file = file(
@@ -349,7 +349,7 @@ class ForeignDatabaseTests {
         write("DELETE FROM f", "INSERT INTO r VALUES(1, 2, 3)", "DROP TABLE r", "DROP TABLE f");
     }
 
-    /** Preparing a query on the last one would take gigabytes, and never end. */
+    /** Preparing a query on the last view would take gigabytes and never end. */
     @Test
     @Timeout(60)
     void viewsAreTakenAsTheyAre() throws Exception {
@@ -389,7 +389,7 @@ class ForeignDatabaseTests {
         assertThat(sql.rows("SELECT b FROM g")).containsExactly(List.of(1L), List.of(0L));
     }
 
-    /** Nodes of the release before stop at such a schema. */
+    /** Nodes of the previous release stop at a schema with LIKE in an index. */
     @Test
     void likeWaitsUntilAllNodesAreUpgraded() throws Exception {
         Path file = file("CREATE INDEX i ON t(b) WHERE b LIKE 'x%'");

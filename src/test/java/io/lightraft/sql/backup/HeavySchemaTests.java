@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteConnection;
 
-/** Files with a schema that takes SQLite hours or gigabytes to go through. */
+/** Tests files whose schema would take SQLite hours or gigabytes to process. */
 @Timeout(60)
 class HeavySchemaTests {
 

@@ -29,14 +29,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is killed at any step of a load goes on from the entry before it, or from the load. */
+/** A node that is killed at any step of a load restarts either at the entry before the load or with the load done. */
 @Tag("thorough")
 class LoadCrashTests {
 
     @TempDir
     Path directory;
 
-    /** The node's process. The last entry puts in its place what the ones before have brought. */
+    /** The node's process. The last entry installs the database that the earlier entries carried. */
     public static final class Node {
 
         private Node() {}
@@ -46,7 +46,7 @@ class LoadCrashTests {
             SqliteStateMachine state = state(data);
             List<CommittedEntry> entries = entries(data);
             state.apply(entries.subList(0, entries.size() - 1));
-            state.makeDurable(); // else most steps are SQLite's, which does it later
+            state.makeDurable(); // otherwise most steps would be SQLite doing this later
             StepByStep.begin();
             state.apply(entries);
             StepByStep.end();
@@ -65,7 +65,7 @@ class LoadCrashTests {
                 boolean isNew = state.applied().index() == entries.size();
                 outcomes.add(isNew ? "new" : "old");
                 assertThat(content(state.file()).contains("CREATE TABLE old")).isEqualTo(!isNew);
-                state.apply(entries); // those that it lacks
+                state.apply(entries); // applies only the missing entries
                 assertThat(content(state.file())).as("%s", stop).isEqualTo(loaded);
             }
             assertThat(stop.toFile().list()).containsExactlyInAnyOrder("node.sqlite", "log");
@@ -74,7 +74,7 @@ class LoadCrashTests {
         assertThat(outcomes).contains("old", "new").isSortedAccordingTo((a, b) -> b.compareTo(a));
     }
 
-    /** All commands up to a load, as a node has written them. */
+    /** Writes all commands up to and including a load, as a node proposed them. */
     private String writeLog(Path data) throws Exception {
         Path file = directory.resolve("app.sqlite");
         try (Connection plain = DriverManager.getConnection("jdbc:sqlite:" + file);

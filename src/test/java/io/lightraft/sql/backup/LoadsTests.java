@@ -58,7 +58,7 @@ class LoadsTests {
                 new DiskSpaceOnNodes(List::of));
     }
 
-    /** A node that was down meanwhile, and applies all of it in one batch, has to come to the same. */
+    /** A node that was down in the meantime and applies the whole log in one batch must reach the same state. */
     @AfterEach
     void close() throws Exception {
         sql.close();
@@ -113,7 +113,7 @@ class LoadsTests {
                 "PRAGMA journal_mode = WAL",
                 "CREATE TABLE t(a INTEGER PRIMARY KEY, b)",
                 "WITH RECURSIVE r(n) AS (VALUES(1) UNION ALL SELECT n + 1 FROM r LIMIT 3000)"
-                        + " INSERT INTO t SELECT n, randomblob(1000) FROM r", // no part of it can be packed
+                        + " INSERT INTO t SELECT n, randomblob(1000) FROM r", // incompressible
                 "CREATE VIRTUAL TABLE ft USING fts5(x)",
                 "INSERT INTO ft VALUES('some words')",
                 "PRAGMA user_version = 3");
@@ -150,7 +150,7 @@ class LoadsTests {
         List<StatementResult> first = sql.execute(write, once);
         Path copy = directory.resolve("copy.sqlite");
         sql.run("CREATE TABLE copied(a)");
-        node.machine.copyTo(copy); // has tables of Lightraft's, which are older
+        node.machine.copyTo(copy); // the copy has older Lightraft tables
         sql.run("DROP TABLE copied");
 
         load(copy, true);
@@ -175,7 +175,7 @@ class LoadsTests {
         assertThat(sql.rows("SELECT name FROM sqlite_schema")).containsExactly(List.of("t"));
     }
 
-    /** As "main", which is the name of another database where both are open. */
+    /** The replaced schema may say "main", but that names the other database while both are open. */
     @Test
     void whatIsGivenUpMayNameItsOwnSchema() throws Exception {
         sql.run("CREATE TABLE main.old(a)");
@@ -186,7 +186,7 @@ class LoadsTests {
         assertThat(sql.rows("SELECT name FROM sqlite_schema")).containsExactly(List.of("t"));
     }
 
-    /** Whether there are tables is decided by all nodes at the same place of the log. */
+    /** All nodes decide at the same position in the log whether the database has tables. */
     @Test
     void aTableThatCameMeanwhileStays() throws Exception {
         Path file = file("CREATE TABLE t(a)");
@@ -234,7 +234,7 @@ class LoadsTests {
         assertThat(sql.rows("SELECT name FROM sqlite_schema")).isEmpty();
     }
 
-    /** In UTC, whatever the zone of the machine; and it takes 'now' where an index holds the date. */
+    /** A script's times are in UTC, whatever the machine's zone. It may also store 'now' in an indexed date. */
     @Test
     void aTextHasTheTimeOfTheCluster() throws Exception {
         load("""
@@ -248,10 +248,10 @@ class LoadsTests {
                         "SELECT a = b, b BETWEEN datetime('now', '-1 hour') AND datetime('now'), c = 0 FROM t LIMIT 1"))
                 .containsExactly(List.of(1L, 1L, 0L));
         assertThat(sql.rows("SELECT count(DISTINCT c) FROM t")).containsExactly(List.of(2L));
-        sql.run("DROP INDEX i"); // which plain SQLite can't read
+        sql.run("DROP INDEX i"); // plain SQLite can't read this index
     }
 
-    /** The first line is one of sqlite3's commands, and has no semicolon. */
+    /** The first line of the recovered script is a dot command of sqlite3, and has no semicolon. */
     @Test
     void whatSqlite3RecoversIsLoaded() throws Exception {
         String recovered = """
@@ -328,7 +328,7 @@ class LoadsTests {
         assertThatThrownBy(() -> load(text)).isInstanceOf(SqlFailure.class).hasMessageStartingWith(message);
     }
 
-    /** Which has the hashes of passwords. */
+    /** The registry holds the password hashes. */
     @Test
     void aFileBringsNoViewOfTheRegistry() throws Exception {
         assertRefused(
@@ -360,7 +360,10 @@ class LoadsTests {
                 .hasMessageEndingWith(". Nothing was changed.");
     }
 
-    /** SQLite lets a view read what each node answers in its own way; made here, it would be refused. */
+    /**
+     * SQLite lets a view read values that differ between nodes. A cluster would refuse to create such a view, but a
+     * loaded file can contain one.
+     */
     @Test
     void aWriteCanNotUseAViewThatTellsOfTheNode() throws Exception {
         Path file = directory.resolve("app.sqlite");

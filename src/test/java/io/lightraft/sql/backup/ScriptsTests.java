@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scripts as people have them, made for sqlite3 and saved by whatever they use: what sqlite3 takes, load takes. */
+/** Tests real scripts, written for sqlite3 and saved by any tool. If sqlite3 accepts a script, load must too. */
 @ParameterizedClass(name = "among other tables: {0}")
 @ValueSource(booleans = {false, true})
 class ScriptsTests {
@@ -203,7 +203,7 @@ class ScriptsTests {
         assertLoads(script.getBytes(UTF_8), "x\ry");
     }
 
-    /** SQLite can't be interrupted while it makes 2^40 terms of this. */
+    /** SQLite can't be interrupted while it expands this statement to 2^40 terms. */
     @Test
     @Timeout(60)
     void aStatementThatWouldNeverBePreparedIsRefused() throws Exception {
@@ -237,7 +237,7 @@ class ScriptsTests {
         assertLoads("CREATE TABLE t(a);\nINSERT INTO t VALUES('x\r\ny');\n".getBytes(UTF_8), "x\r\ny");
     }
 
-    /** SQLite's own functions take a text to end there, and the rows behind it would be missing. */
+    /** SQLite's own functions treat a NUL as the end of the text, so the rows after it would be lost. */
     @ParameterizedTest
     @ValueSource(strings = {"(1)\0;", "(1) -- \0\n;", "(1);\0", "('\0');"})
     void aNulIsNamedWhereverItStands(String values) {

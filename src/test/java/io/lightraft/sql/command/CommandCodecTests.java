@@ -34,7 +34,7 @@ class CommandCodecTests {
         assertThat(listed(back)).as("seed %d", seed).usingRecursiveComparison().isEqualTo(listed(command));
     }
 
-    /** Else its statements are whatever iterates over them. */
+    /** Copies a transaction's statements into a list for comparing. Otherwise they can be any Iterable. */
     private static Command listed(Command command) {
         if (!(command instanceof Command.Transaction transaction)) {
             return command;
@@ -129,7 +129,7 @@ class CommandCodecTests {
         return values.get(random.nextInt(values.size()));
     }
 
-    /** So that nodes of the release before can read it while the cluster is upgraded. */
+    /** Nodes of the previous release must be able to read these commands while the cluster is upgraded. */
     @Test
     void writesInTheOldFormatWhatThatCanSay() {
         assertThat(CommandCodec.encode(WRITE)[0]).isEqualTo((byte) 1);

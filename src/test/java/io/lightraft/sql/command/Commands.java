@@ -7,17 +7,20 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Writes for tests, in few words. */
+/** Shortcuts that build write commands for tests. */
 public final class Commands {
 
-    /** What a session may have set; only dumps need {@code writable_schema}. */
+    /** The settings that a session may have. Only dumps need {@code writable_schema}. */
     private static final List<Setting> SETTINGS = Arrays.stream(Setting.values())
             .filter(setting -> setting != Setting.WRITABLE_SCHEMA && setting != Setting.QUERY_ONLY)
             .toList();
 
     private Commands() {}
 
-    /** Of a session: often those of the cluster, mostly with foreign keys, now and then with something else. */
+    /**
+     * Returns random session settings, or often null for the cluster's defaults. Most have foreign keys on, and some
+     * have another setting.
+     */
     public static @Nullable Settings settings(Random random) {
         if (random.nextInt(3) == 0) {
             return null;

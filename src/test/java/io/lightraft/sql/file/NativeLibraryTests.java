@@ -16,7 +16,7 @@ class NativeLibraryTests {
     @TempDir
     Path directory;
 
-    /** Other tests of this process may have been first. */
+    /** Another test in this process may already have loaded the library. */
     @Test
     void theFirstNodeOfTheProcessSaysWhereSqliteKeepsItsTemporaryFiles() throws Exception {
         Path data = Files.createDirectory(directory.resolve("Jörg's data"));

@@ -77,7 +77,7 @@ class ParametersTests {
         connection.close();
     }
 
-    /** SQLite names a column after the text of its expression, so that it tells which number each parameter has. */
+    /** SQLite names a column after the text of its expression, which shows the number that each parameter has. */
     @RepeatedTest(40)
     void numbersParametersAsSqliteDoes(RepetitionInfo info) throws SQLException {
         Random random = new Random(info.getCurrentRepetition());
@@ -118,7 +118,7 @@ class ParametersTests {
         assertThat(StatementScanner.split(sql + ";SELECT 1;")).containsExactly(sql.strip(), "SELECT 1");
     }
 
-    /** Words of SQLite's grammar and what tokens are made of, in any order: mostly nonsense, and never a failure. */
+    /** The texts are SQL keywords and pieces of tokens in random order. Most are nonsense, but counting never fails. */
     @RepeatedTest(10)
     void countsParametersAsSqliteDoesInWhateverText(RepetitionInfo info) throws SQLException {
         Random random = new Random(info.getCurrentRepetition());

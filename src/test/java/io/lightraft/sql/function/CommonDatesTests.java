@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.sqlite.SQLiteConnection;
 
-/** Whole columns of times, with the modifiers and formats of reports, in Java and in SQLite. */
+/** Compares Java's date functions with SQLite's on many times, with the modifiers and formats that reports use. */
 class CommonDatesTests {
 
     private static final List<String> MODIFIERS = List.of(
@@ -81,7 +81,7 @@ class CommonDatesTests {
         connection.setAutoCommit(false);
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES(?, ?)")) {
             for (int i = 0; i < times; i++) {
-                // Half of them of our time, the others of all the years that there are, and a little outside.
+                // Half of the times are near the present. The others cover all valid years, and a little beyond.
                 long millis = i % 2 == 0
                         ? random.nextLong(2_000_000_000_000L)
                         : random.nextLong(-62_200_000_000_000L, 253_500_000_000_000L);

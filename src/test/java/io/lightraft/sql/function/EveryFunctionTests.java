@@ -27,12 +27,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No function of SQLite's makes two nodes differ. A driver with a new one fails here until somebody has looked at it, and
- * put its name where it belongs.
+ * Checks that no SQLite function makes two nodes differ. A driver with a new function fails here until somebody has
+ * reviewed the function and added its name to the right list.
  */
 class EveryFunctionTests {
 
-    /** Their answer comes of their arguments alone, on every machine. */
+    /** Functions whose result depends only on their arguments, on every machine. */
     private static final Set<String> SAME = words("""
             -> ->> abs avg bm25 ceil ceiling char charindex coalesce concat concat_ws count cume_dist degrees dense_rank
             first_value floor format fts5 fts5_get_locale fts5_insttoken glob group_concat hex highlight if ifnull iif
@@ -47,12 +47,12 @@ class EveryFunctionTests {
             unlikely upper variance zeroblob
             """);
 
-    /** Their last digits are those of the processor and the C library: see {@link MathFingerprint}. */
+    /** Functions whose last digits depend on the processor and the C library; see {@link MathFingerprint}. */
     private static final Set<String> OF_THE_PROCESSOR = words("""
             acos acosh asin asinh atan atan2 atanh atn2 cos cosh cot coth exp ln log log10 log2 pow power sin sinh tan tanh
             """);
 
-    /** Of the entry's clock and seed, of the session, or as under every other locale. */
+    /** Functions that are replaced, to use the entry's clock and seed or the session, or to ignore the locale. */
     private static final Set<String> REPLACED = words("""
             changes current_date current_time current_timestamp date datetime difference julianday last_insert_rowid proper
             random randomblob strftime time timediff unixepoch
@@ -63,13 +63,16 @@ class EveryFunctionTests {
             total_changes
             """);
 
-    /** Beside them there are tables that are named as PRAGMAs are, and refused by their names. */
+    /**
+     * Modules that behave the same on all nodes. The tables named after PRAGMAs are not listed: they are refused by
+     * name.
+     */
     private static final Set<String> SAME_MODULES =
             words("fts3 fts3tokenize fts4 fts4aux fts5 fts5vocab rtree rtree_i32");
 
     private static final Set<String> REFUSED_MODULES = words("dbstat");
 
-    /** What a plain connection knows, and the entry's clock doesn't. */
+    /** Matches calls that use the clock or time zone, where a plain connection and an entry differ. */
     private static final Pattern OF_CLOCK_OR_ZONE = Pattern.compile(
             "^(current_.*|date|time|datetime|julianday|unixepoch|strftime|timediff)\\("
                     + "(\\)|'%s %f'\\)|.*('now|6e6f77|subsec|737562736563|localtime|6c6f63616c|utc|757463).*)",
@@ -159,7 +162,7 @@ class EveryFunctionTests {
         assertThat(there.lines().count()).isEqualTo(here.lines().count());
     }
 
-    /** One with 8 bits a character, for which most machines have the sources. */
+    /** Builds a locale with 8-bit characters. Most machines have the sources for it. */
     private boolean makeLocale() throws InterruptedException {
         try {
             return new ProcessBuilder("localedef", "-i", "en_US", "-f", "ISO-8859-1", directory + "/en_US.ISO-8859-1")
@@ -192,7 +195,7 @@ class EveryFunctionTests {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** As on a processor without FMA. */
+    /** Simulates a processor without FMA. */
     @Test
     @Tag("thorough")
     void tellsMachinesApartWhoseMathematicsDiffer() throws Exception {

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 
-/** Calls each function that a connection has with each kind of value. Clock, zone and locale are those of the process. */
+/** Calls every function of a connection with each kind of value, using the process's clock, zone and locale. */
 final class FunctionSurvey {
 
-    /** As SQL, since no parameter can hold a text that isn't UTF-8. */
+    /** The argument values. They are SQL text, because a parameter can't hold text that isn't UTF-8. */
     static final List<String> VALUES = List.of(
             "NULL",
             "0",
@@ -74,7 +74,7 @@ final class FunctionSurvey {
         this.pairs = pairs;
     }
 
-    /** In a process of its own: prints what a writer answers, or the fingerprint of the mathematics. */
+    /** Runs in a separate process, and prints either a writer's answers or the math fingerprint. */
     public static void main(String[] arguments) throws SQLException {
         PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
         if (arguments[0].equals("fingerprint")) {
@@ -96,7 +96,10 @@ final class FunctionSurvey {
         }
     }
 
-    /** In a process whose zone is UTC it has SQLite's own functions, but for those that would end the process. */
+    /**
+     * Returns a reader's answers. If the process's zone is UTC, a reader has SQLite's own functions, except those that
+     * would crash the process.
+     */
     static Map<String, String> reader(int pairs) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:")) {
             NodeFunctions.replaceOnReader((SQLiteConnection) connection);
@@ -135,7 +138,11 @@ final class FunctionSurvey {
         }
     }
 
-    /** @param declared how many arguments it takes: -1 for any number, -2 - n for n and more */
+    /**
+     * Calls one function with the sample values.
+     *
+     * @param declared how many arguments it takes: -1 for any number, -2 - n for n or more
+     */
     private void call(String name, int declared, boolean scalar) throws SQLException {
         if (!scalar) {
             String rest = declared == 2 ? ", 0.5" : declared == 3 ? ", 1, 2" : "";

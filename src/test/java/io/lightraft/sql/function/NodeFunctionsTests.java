@@ -89,7 +89,7 @@ class NodeFunctionsTests {
                 .hasMessageContaining(call.substring(0, call.indexOf('(')) + "() is not available; ");
     }
 
-    /** They are run beside the database in use, with functions for writes alone. */
+    /** A loaded script runs apart from the live database, on a connection that has only the functions for writes. */
     @Test
     void failInScriptsThatAreLoaded() throws SQLException {
         try (DeterministicFunctions functions =
@@ -100,7 +100,7 @@ class NodeFunctionsTests {
         }
     }
 
-    /** SQLite lets whoever binds values name an address. */
+    /** SQLite lets anyone who binds values pass a memory address to fts3_tokenizer(). */
     @Test
     void takeNoPointerFromAClient() throws SQLException {
         NodeFunctions.replaceOnReader((SQLiteConnection) connection);

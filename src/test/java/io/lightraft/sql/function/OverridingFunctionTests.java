@@ -27,7 +27,7 @@ class OverridingFunctionTests {
         }
     }
 
-    /** It comes from the value that the function was given, which is the same on every node. */
+    /** An exception is caused by the function's argument, which is the same on every node. */
     @Test
     void anExceptionIsTheStatementsResult() throws SQLException {
         SQLException failure = failure(new IllegalStateException("of no use to anybody"));

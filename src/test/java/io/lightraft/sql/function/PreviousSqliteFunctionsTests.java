@@ -15,7 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConnection;
 
-/** While a node of the release before may apply the same entry, its answers hold. They are those of SQLite 3.54.1. */
+/**
+ * While a node of the previous release may apply the same entry, functions must answer as they do on that node, which
+ * has SQLite 3.54.1.
+ */
 class PreviousSqliteFunctionsTests {
 
     private static @Nullable String answer(int rules, String expression) throws SQLException {
@@ -64,7 +67,7 @@ class PreviousSqliteFunctionsTests {
         assertThat(answer(4, "vector('[1]')")).isEqualTo("X'0000803F'");
     }
 
-    /** Each %s becomes ten characters: a heap that has room for the format may have none for the time. */
+    /** Each %s becomes ten characters, so a heap that can hold the format may be too small for the result. */
     @Test
     void takeNoFormatThatASmallHeapCouldNotAnswer() throws SQLException {
         String call = "length(strftime(replace(hex(zeroblob(%d)), '00', '%%s'), 1000000000, 'unixepoch'))";

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConnection;
 
-/** The cluster's time zone is UTC, whatever the variable TZ of a node says. */
+/** The cluster's time zone is UTC, whatever a node's TZ variable says. */
 @Tag("thorough")
 class ProcessZoneTests {
 
@@ -30,7 +30,7 @@ class ProcessZoneTests {
             "(abs(unixepoch('now', 'localtime') - unixepoch()) < 60)",
             "date('2024-07-01')");
 
-    /** In a process of its own. */
+    /** Runs in a separate process. */
     public static void main(String[] none) throws SQLException {
         System.out.println(ProcessZone.isUtc());
         try (Connection reader = DriverManager.getConnection("jdbc:sqlite::memory:");
@@ -48,7 +48,7 @@ class ProcessZoneTests {
     void readersAnswerInUtc(String zone, boolean isUtc) throws IOException {
         ProcessBuilder process = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Duser.timezone=Asia/Tokyo", // which only Java goes by
+                "-Duser.timezone=Asia/Tokyo", // only Java uses this setting
                 "-cp",
                 System.getProperty("java.class.path"),
                 ProcessZoneTests.class.getName());

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SplitMix64Tests {
 
-    /** From the authors' own program in C. */
+    /** The expected values come from the authors' own C program. */
     @ParameterizedTest
     @CsvSource({"0, -2152535657050944081, 7960286522194355700", "1234567, 6457827717110365317, 3203168211198807973"})
     void givesTheSequenceThatWasPublished(long seed, long first, long second) {
@@ -18,7 +18,7 @@ class SplitMix64Tests {
         assertThat(random.nextLong()).isEqualTo(second);
     }
 
-    /** Which earlier releases used: entries of theirs are still to be applied. */
+    /** Earlier releases used Java 17's SplittableRandom, and their entries must still be applied the same way. */
     @ParameterizedTest
     @ValueSource(longs = {0, 1, -1, Long.MIN_VALUE, 0x123456789ABCDEFL})
     void givesWhatJava17Gives(long seed) {

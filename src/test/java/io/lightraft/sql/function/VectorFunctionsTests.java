@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConnection;
 
-/** The answers are libSQL's own, of its regression tests. */
+/** The expected answers come from libSQL's own regression tests. */
 class VectorFunctionsTests {
 
     private Connection connection;
@@ -96,7 +96,7 @@ class VectorFunctionsTests {
         assertThat((Double) first(expression)).isCloseTo(wanted, within(1e-15 * Math.max(1, wanted)));
     }
 
-    /** libSQL has fewer operations, which leave other last digits. */
+    /** libSQL uses fewer operations, so its last digits differ. */
     @Test
     void measureAnglesOfVectorsWithOneByteANumber() throws SQLException {
         String expression =
@@ -140,7 +140,7 @@ class VectorFunctionsTests {
                 .hasMessageContaining("vector: max size exceeded: 65537 > 65536");
         assertThatThrownBy(() -> first("vector(zeroblob(1000000))"))
                 .hasMessageContaining("vector: max size exceeded: 250000 > 65536");
-        // A bit each: its numbers would take gigabytes.
+        // This vector has one bit per element. As numbers it would take gigabytes.
         byte[] signs = new byte[10_000_003];
         signs[signs.length - 1] = 3;
         assertThatThrownBy(() -> first("vector(?)", signs))
@@ -155,10 +155,10 @@ class VectorFunctionsTests {
         Random random = new Random(seed);
         for (int i = 0; i < 1_000; i++) {
             double number = i % 2 == 0
-                    ? random.nextInt(2_000_000) / 2.0 // rounds to six digits where it is exactly between two
+                    ? random.nextInt(2_000_000) / 2.0 // tests ties in rounding to six digits
                     : Double.longBitsToDouble(random.nextLong());
             if (Double.isNaN(number)) {
-                continue; // it is SQLite's NULL
+                continue; // SQLite turns NaN into NULL
             }
             assertThat(VectorFunctions.text(number)).as("seed %d", seed).isEqualTo(first("format('%g', ?)", number));
         }

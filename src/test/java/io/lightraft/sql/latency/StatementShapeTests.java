@@ -58,7 +58,7 @@ class StatementShapeTests {
         assertThat(shape.whole()).isFalse();
     }
 
-    /** It is looked at behind the write: a stack that overflows would make one that was done look failed. */
+    /** The shape is computed after the write, so a stack overflow would make a successful write look failed. */
     @Test
     void aLongListIsOne() {
         String many = "SELECT * FROM t WHERE id IN (1" + ", 1".repeat(2_500) + ")";

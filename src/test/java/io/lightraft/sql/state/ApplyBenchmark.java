@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a state machine can do alone: how many entries a second it applies, each a single-row INSERT with one parameter,
- * in batches of 1, 16 and 128; what a column with DEFAULT CURRENT_TIMESTAMP costs beside one with a literal, in turns;
- * and what the running hash of outcomes takes of an entry. Run its main with the test class path; the argument is a
- * directory on the disk to be measured.
+ * Measures a state machine on its own. It reports how many entries a second it applies in batches of 1, 16 and 128,
+ * each entry a single-row INSERT with one parameter. It also compares a column with DEFAULT CURRENT_TIMESTAMP and one
+ * with a literal, in alternating runs, and measures the cost of the running hash per entry.
+ *
+ * <p>Run its main with the test class path. The argument is a directory on the disk to be measured.
  */
 final class ApplyBenchmark {
 

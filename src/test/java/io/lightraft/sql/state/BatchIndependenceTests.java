@@ -68,7 +68,7 @@ class BatchIndependenceTests {
         }
     }
 
-    /** It is written at the next savepoint, or else at COMMIT. */
+    /** A full-text index buffers its changes, and writes them at the next savepoint or at COMMIT. */
     @Test
     void whatAFullTextIndexHoldsBackIsNoChangeOfALaterStatement() {
         Log log = new Log(0);
@@ -168,7 +168,7 @@ class BatchIndependenceTests {
                 random.nextInt(5) == 0 ? new IdempotencyKey("k" + random.nextInt(9), "same") : null);
     }
 
-    /** Now and then one of them doesn't come. */
+    /** Adds a command to the log in parts. Now and then a part is left out. */
     private static void addInParts(Log log, List<CommittedEntry> entries, Command command, Random random) {
         byte[] bytes = CommandCodec.encode(command);
         UUID id = new UUID(0, random.nextLong());

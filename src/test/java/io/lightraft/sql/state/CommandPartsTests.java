@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How long the parts of a long command are kept, by the clock of the log. */
+/** Checks how long the parts of a long command are kept, measured by the log's clock. */
 class CommandPartsTests {
 
     private static final UUID SLOW = new UUID(0, 1);
@@ -77,7 +77,7 @@ class CommandPartsTests {
         for (int part = 0; part < INSERT.length; part++) {
             send(SLOW, part);
             minute += 50;
-            send(new UUID(1, part), 0); // of another one, which begins
+            send(new UUID(1, part), 0); // the first part of another command
         }
         assertThat(minute).as("minutes").isGreaterThan(1000);
         assertThat(apply(new Command.Assembled(SLOW, INSERT.length))).containsExactly(new Changed(1, 1));
@@ -93,7 +93,7 @@ class CommandPartsTests {
         assertThat(kept()).containsExactlyInAnyOrder(KILLED.toString(), SLOW.toString());
 
         minute += 11;
-        apply(Command.Write.EMPTY); // whatever is written
+        apply(Command.Write.EMPTY); // any write will do
         assertThat(kept()).containsExactly(SLOW.toString());
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteConnection;
 
-/** What two databases must have in common to be called equal. */
+/** Checks what two databases must have in common to get the same content hash. */
 class ContentHashTests {
 
     private static final String[] SCHEMA = {
@@ -163,7 +163,7 @@ class ContentHashTests {
         }
     }
 
-    /** With SQLite's own functions each of these calls takes half a minute, in which nothing can interrupt it. */
+    /** With SQLite's own functions, each of these calls takes half a minute and can't be interrupted. */
     @Test
     void longTextsInAnIndexHoldNobodyUp() throws Exception {
         Map<Long, String> told = new ConcurrentHashMap<>();

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An index whose entries don't fit its rows came with a file, so every node has it. */
+/** An index that doesn't match its table's rows came with a loaded file, so every node has the same damage. */
 class DamagedIndexTests {
 
     @TempDir

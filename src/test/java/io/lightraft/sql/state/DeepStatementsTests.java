@@ -20,14 +20,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** SQLite recurses, and a thread without room for it ends the process in native code: these would end the tests. */
+/**
+ * SQLite recurses, and a stack overflow in native code kills the process. With too small a stack, these statements
+ * would crash the test run.
+ */
 @Tag("thorough")
 class DeepStatementsTests {
 
     @TempDir
     Path directory;
 
-    /** Near the most of each kind that SQLite allows, by what a program would generate. */
+    /** Returns statements close to each of SQLite's limits, of the kind that a program would generate. */
     static Stream<Arguments> kinds() {
         return Stream.of(
                 kind(
@@ -109,7 +112,7 @@ class DeepStatementsTests {
         });
         new DaemonThreads(NodeId.of(0), "apply").newThread(work).start();
 
-        // A long pattern makes a write one for a transaction: LongTextStatementsTests.
+        // A write with a long pattern is run as a transaction; see LongTextStatementsTests.
         assertThat(work.get())
                 .hasSize(statements.size() + 1)
                 .allMatch(result -> !(result instanceof StatementResult.Failed) || result == StatementRunner.TOO_HEAVY);

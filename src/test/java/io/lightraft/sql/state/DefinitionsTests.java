@@ -28,13 +28,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node has taken into its schema it can read when it is started again, and so can those who get a copy. */
+/** A node must be able to read every definition in its schema after a restart, and so must nodes that get a copy. */
 class DefinitionsTests {
 
     @TempDir
     Path directory;
 
-    /** Of an empty table, so that no row calls it. What plain SQLite takes as well, it can read. */
+    /**
+     * The table is empty, so no row calls the function. Definitions that plain SQLite accepts too are left out, because
+     * it can read those.
+     */
     @Test
     void eachFunctionThatSqliteItselfWouldNotTake() throws Exception {
         List<String> doubtful = new ArrayList<>(List.of("CREATE TABLE t(a)"));
@@ -96,7 +99,7 @@ class DefinitionsTests {
         }
     }
 
-    /** As a dump writes virtual tables. */
+    /** This is how a dump writes virtual tables. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -127,7 +130,7 @@ class DefinitionsTests {
         assertIsUsable();
     }
 
-    /** Which SQLite complains of, and which a follower has to get all the same. */
+    /** SQLite complains about these rows, but a follower must be able to get the database anyway. */
     @ParameterizedTest
     @ValueSource(
             strings = {

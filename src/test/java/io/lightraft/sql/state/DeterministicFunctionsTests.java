@@ -171,7 +171,7 @@ class DeterministicFunctionsTests {
         }
     }
 
-    /** SQLite looks for the entry of the row, whatever the column would give by now. */
+    /** SQLite must find a row's index entry again, although 'now' would give another value by then. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -19,9 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Generated sequences of statements, through three state machines that get them in different batches, are restarted and
- * moved to copies of their files meanwhile, and through plain SQLite: the same results and errors, in the same words,
- * and the same data.
+ * Runs generated statements through plain SQLite and three state machines. The state machines get them in different
+ * batches, and are restarted and moved to copies of their files along the way. Results, error messages and data must
+ * all be the same.
  */
 class DifferentialTests {
 
@@ -77,7 +77,11 @@ class DifferentialTests {
         return commands;
     }
 
-    /** @param size of each batch; 0 for any, with restarts between them */
+    /**
+     * Applies the entries on a new state machine.
+     *
+     * @param size the size of each batch; 0 for random sizes, with restarts between batches
+     */
     private String play(
             String name, List<CommittedEntry> entries, Random random, int size, List<List<StatementResult>> results)
             throws IOException, SQLException {

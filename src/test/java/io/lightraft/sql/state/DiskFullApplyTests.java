@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is committed has to be applied: a disk without room for it is waited for, and shows in no result. */
+/** A committed entry must be applied. On a full disk the node waits for space, and no result shows that it did. */
 class DiskFullApplyTests {
 
     private static final int BATCH = 20;
@@ -115,7 +115,7 @@ class DiskFullApplyTests {
         }
     }
 
-    /** Else the node would stand still for good, by its own word. */
+    /** Otherwise the node would report forever that it is waiting for disk space. */
     @Test
     void whatWaitedForRoomSaysSoAlsoWhenItFailsForAnotherReasonThen() throws Exception {
         List<String> told = new ArrayList<>();
@@ -162,7 +162,10 @@ class DiskFullApplyTests {
         };
     }
 
-    /** Batches of all kinds: plain ones, some that lose their transaction, and some that need their own. */
+    /**
+     * Returns entries for all kinds of batches: plain ones, some that lose their transaction, and some that need their
+     * own.
+     */
     private static List<CommittedEntry> entries() {
         Log log = new Log(0);
         List<CommittedEntry> entries = new ArrayList<>();

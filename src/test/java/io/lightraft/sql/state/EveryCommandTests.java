@@ -28,7 +28,7 @@ import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new kind of command has to be known by the codec and by what runs it: see docs/formats.md. */
+/** A new kind of command must be added to the codec and to the code that runs commands; see docs/formats.md. */
 class EveryCommandTests {
 
     private static final UUID LONG_COMMAND = new UUID(1, 2);
@@ -39,7 +39,7 @@ class EveryCommandTests {
     @TempDir
     Path directory;
 
-    /** In the order in which they are applied, with what each answers. */
+    /** Returns the commands in the order in which they are applied, each with its expected answer. */
     private List<AppliedCommand> commands() throws Exception {
         return List.of(
                 new AppliedCommand(
@@ -99,7 +99,7 @@ class EveryCommandTests {
                 assertThat(CommandCodec.decode(ByteBuffer.wrap(bytes)))
                         .hasSameClassAs(each.command())
                         .usingRecursiveComparison()
-                        .ignoringFields("packedFile", "statements") // which are streams
+                        .ignoringFields("packedFile", "statements") // these are streams
                         .isEqualTo(each.command());
                 assertThat(machine.apply(List.of(log.entry(bytes))))
                         .as("%s", each.command().getClass())

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Entries that fail by the machine that applies them. */
+/** Tests entries that fail because of the machine that applies them. */
 class FailedEntryTests {
 
     @TempDir
@@ -66,7 +66,7 @@ class FailedEntryTests {
                         List.of(new StatementResult.Changed(1, 1)), List.of(new StatementResult.Changed(1, 2)));
     }
 
-    /** Else a lost quorum would be recovered without acknowledged writes. */
+    /** Otherwise the recovery from a lost quorum would drop acknowledged writes. */
     @Test
     void aCopyThatCantHaveAllOfTheLogIsNoneToGoOnWith() {
         CommittedEntry table = log.entry("CREATE TABLE u(a)");
@@ -132,7 +132,7 @@ class FailedEntryTests {
         assertThat(apply(insert(5L))).containsExactly(new StatementResult.Changed(1, 2));
     }
 
-    /** Sent again without its idempotency key, which would find the first result. */
+    /** An INSERT that is sent again without its idempotency key. With the key it would get its first result. */
     private record CommandWithoutKey(long value) {
         Command command() {
             return Commands.write(

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Nodes that apply the same entries while each has a history of its own: restarts, copies of others, files written
- * anew, checkpoints, transactions beside, other batches. None of it may show.
+ * Nodes apply the same entries, but each has its own history: restarts, copies from other nodes, rewritten files,
+ * checkpoints, concurrent transactions, different batches. None of that may affect a result.
  */
 class HistoryTests {
 
@@ -78,7 +78,7 @@ class HistoryTests {
         assertThat(contents).as(replay).containsOnly(contents.get(0));
     }
 
-    /** In batches of any size. */
+    /** Applies the entries in batches of random size. */
     private static List<String> apply(
             SqliteStateMachine node, List<CommittedEntry> entries, List<Command> commands, Random random) {
         List<String> shown = new ArrayList<>();
@@ -120,7 +120,7 @@ class HistoryTests {
                 node.replaceWith(other);
             }
             case 3 -> node.makeDurable();
-            default -> {} // goes on as it is
+            default -> {} // leaves the node as it is
         }
     }
 }

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A full-text index writes what an INSERT has brought only when the next savepoint begins, or at COMMIT. If its own tables
- * don't fit then, the INSERT has failed, the same on every node, and the others go on.
+ * A full-text index writes an INSERT's data only at the next savepoint or at COMMIT. If that write to its shadow tables
+ * fails, the INSERT must fail the same way on every node, and the other statements continue.
  */
 class LateFailureTests {
 

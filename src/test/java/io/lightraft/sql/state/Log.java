@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Committed entries for tests, numbered on from an index. */
+/** Builds committed entries for tests, numbered consecutively after a given index. */
 public final class Log {
 
     private static final UUID INCARNATION = new UUID(1, 2);
@@ -59,7 +59,7 @@ public final class Log {
         return new CommittedEntry(++index, 2, null, ByteBuffer.allocate(0), conf);
     }
 
-    /** The same entry, for which a node has no memory as long as that holds. */
+    /** Returns a copy of the entry that throws an OutOfMemoryError when it is applied while the condition holds. */
     static CommittedEntry withoutMemory(CommittedEntry entry, BooleanSupplier holds) {
         List<Member> members = new AbstractList<>() {
             @Override
@@ -84,13 +84,16 @@ public final class Log {
         return machine.apply(List.of(entries));
     }
 
-    /** Applies one entry of non-atomic statements, right after what was applied. */
+    /** Applies non-atomic statements as the machine's next entry. */
     public static List<StatementResult> run(SqliteStateMachine machine, String... statements) {
         Log log = new Log(machine.applied().index());
         return machine.apply(new ArrayList<>(List.of(log.entry(statements)))).get(0);
     }
 
-    /** As an interactive transaction leaves it: run beside the node's writer, and rolled back. */
+    /**
+     * Returns the command that an interactive transaction would record. The statements run on a second write connection
+     * and are rolled back.
+     */
     static Command recorded(SqliteStateMachine node, Command.Write command, Random random) throws SQLException {
         SessionValues session = new SessionValues(0L, 0, command.session().settings());
         List<RecordedStatement> statements = new ArrayList<>();

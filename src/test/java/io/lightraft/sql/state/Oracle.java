@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Plain SQLite with a connection for each of several sessions, and statements to give to both it and something that
- * claims to mean the same.
+ * The reference for differential tests: plain SQLite with one connection per session. It also generates the statements
+ * to run on both SQLite and the system under test.
  */
 public final class Oracle implements AutoCloseable {
 
-    /** How a step's statements are given: typed one by one, or as a request whose statements stand together or alone. */
+    /** How a step's statements are sent: typed one by one, in an atomic request, or in a non-atomic request. */
     public enum Way {
         TYPED,
         TOGETHER,
@@ -32,7 +32,7 @@ public final class Oracle implements AutoCloseable {
     /** Statements for one session. */
     public record Step(Way way, List<Statement> statements) {
 
-        /** Whether it may be one that is typed line by line. */
+        /** Returns whether this step may be a transaction that is typed line by line. */
         public boolean isTransaction() {
             return way == Way.TYPED && statements.size() > 1;
         }
@@ -51,7 +51,7 @@ public final class Oracle implements AutoCloseable {
     private final Random random;
     private final List<PlainSqlite> sessions = new ArrayList<>();
 
-    /** @param sessions how many there are */
+    /** Opens the file with one connection for each session. */
     public Oracle(Path file, long seed, int sessions) throws SQLException {
         this.file = file;
         maker = new StatementMaker(seed);
@@ -61,7 +61,7 @@ public final class Oracle implements AutoCloseable {
         }
     }
 
-    /** To be run first. */
+    /** Returns the statements that create the schema. Run them first. */
     public List<Statement> schema() {
         List<String> schema = new ArrayList<>(StatementMaker.SCHEMA);
         if (maker.deferred()) {
@@ -92,7 +92,10 @@ public final class Oracle implements AutoCloseable {
         return new Step(way, statements);
     }
 
-    /** Sets one of those that are on, or has no foreign keys. What {@link #learnSchema} does would end the deferring. */
+    /**
+     * Returns a PRAGMA that turns on one of the given settings, or turns foreign keys off if there is none. Only atomic
+     * requests defer foreign keys, because {@link #learnSchema} would end the deferral.
+     */
     private String pragma(Settings settings, Way way) {
         List<Setting> on = Arrays.stream(Setting.values())
                 .filter(settings::has)
@@ -127,8 +130,8 @@ public final class Oracle implements AutoCloseable {
     }
 
     /**
-     * What another session has created since is found when SQLite looks into the file, which it doesn't for every
-     * complaint: without it "cannot modify v because it is a view" came of a view that had got its trigger.
+     * Makes SQLite reload the schema, to see what other sessions have created. SQLite doesn't do that before every
+     * error: without this, it said "cannot modify v because it is a view" about a view that had a trigger by then.
      */
     private static void learnSchema(PlainSqlite plain) {
         try {
@@ -140,12 +143,12 @@ public final class Oracle implements AutoCloseable {
         }
     }
 
-    /** Of one atomic request; up to its first failure. */
+    /** Runs an atomic request, and returns its results up to the first failure. */
     public List<StatementResult> runTogether(int session, List<Statement> statements) throws SQLException {
         PlainSqlite plain = sessions.get(session);
         List<StatementResult> results = new ArrayList<>();
         learnSchema(plain);
-        if (SqlText.parse(statements.get(0).sql()).kind() == Kind.SETTING) { // as if it was sent before
+        if (SqlText.parse(statements.get(0).sql()).kind() == Kind.SETTING) { // as if sent before BEGIN
             results.add(run(session, statements.get(0)));
         }
         plain.result(Statement.of("BEGIN"));
@@ -168,7 +171,7 @@ public final class Oracle implements AutoCloseable {
         return results;
     }
 
-    /** Nothing is left for the next one but what it wrote. */
+    /** Ends a request. The next request sees nothing of it except what it wrote. */
     public void endRequest(int session) throws SQLException {
         sessions.get(session).beginAnew();
     }
@@ -181,18 +184,21 @@ public final class Oracle implements AutoCloseable {
         sessions.get(session).rollback();
     }
 
-    /** The client of that session has hung up; the next one begins anew. */
+    /** Replaces a session's connection, as when its client hangs up and a new one connects. */
     public void reconnect(int session) throws SQLException {
         sessions.get(session).close();
         sessions.set(session, new PlainSqlite(file));
     }
 
-    /** The rows of all tables in a file; how full-text indexes are divided up depends on where transactions ended. */
+    /**
+     * Returns the rows of all tables in a file. Shadow tables are left out, because the layout of a full-text index
+     * depends on where transactions ended.
+     */
     public static String content(Path file) throws SQLException {
         return PlainSqlite.content(file, "table", "virtual");
     }
 
-    /** Gives a result to what writes it for a client. */
+    /** Passes a result to the sink that writes it for a client. */
     public static void deliver(StatementResult result, ResultSink sink) throws IOException {
         if (result instanceof StatementResult.Failed failed) {
             sink.failed(failed.code(), failed.message());

@@ -23,7 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people may well send, and what nodes have ended by: each is answered, and the next write works. */
+/**
+ * Tests plausible statements that have stopped nodes in the past. Each must be answered, and the next write must work.
+ */
 class OrdinaryStatementsTests {
 
     @TempDir
@@ -93,7 +95,7 @@ class OrdinaryStatementsTests {
                 .doesNotHaveAnyElementsOfTypes(Failed.class);
     }
 
-    /** SQLite 3.55 undoes the whole transaction at a write that meets its limit for texts. */
+    /** SQLite 3.55 rolls back the whole transaction when a write hits its length limit for text. */
     @Test
     void aLongTextInTheMidstOfOthersIsDoneWithThem() throws Exception {
         String letters = "replace(hex(zeroblob(20000)), '0', '%s')";
@@ -109,7 +111,7 @@ class OrdinaryStatementsTests {
         assertThat(nodes.value("SELECT group_concat(a) FROM t")).isEqualTo("0,600000");
     }
 
-    /** It is for what is stored from then on. */
+    /** A new limit applies only to what is stored from then on. */
     @Test
     @Tag("thorough")
     void aLimitBelowWhatIsThereIsNoObstacle() throws Exception {
@@ -125,7 +127,7 @@ class OrdinaryStatementsTests {
         assertThat(nodes.run("DELETE FROM t").get(0)).isEqualTo(new Changed(2, 2));
     }
 
-    /** From a time when they were taken. Full-text search fails by them, and nothing else. */
+    /** These definitions date from when they were still accepted. They may break full-text search, but nothing else. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -180,7 +182,7 @@ class OrdinaryStatementsTests {
         assertThat(nodes.value("SELECT count(*) FROM t")).isEqualTo(4L);
     }
 
-    /** From a time when nobody looked, or from a file that was loaded. */
+    /** Such a row dates from before the check existed, or comes from a loaded file. */
     @Test
     void aTableThatHasTheLargestRowidTakesRowsWithOneOfTheirOwn() throws Exception {
         nodes.edit("INSERT INTO k VALUES(9223372036854775807, 1)");
@@ -204,7 +206,7 @@ class OrdinaryStatementsTests {
                         Failed.class, failed -> assertThat(failed.message()).contains("UNIQUE"));
     }
 
-    /** Java's own change of case copies the whole text for each letter that becomes two. */
+    /** Java's own case conversion copies the whole text for each letter that becomes two. */
     @ParameterizedTest
     @ValueSource(strings = {"INSERT INTO t VALUES(1, '%s')", "CREATE TABLE n(a DEFAULT '%s')"})
     @Timeout(value = 20, threadMode = ThreadMode.SEPARATE_THREAD)

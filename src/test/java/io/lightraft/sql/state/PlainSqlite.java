@@ -23,7 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Commands run as a plain SQLite connection would run them, with transactions made by hand. */
+/** Runs commands on a plain SQLite connection, and begins and ends transactions explicitly. */
 public final class PlainSqlite implements AutoCloseable {
 
     private final Connection connection;
@@ -38,7 +38,10 @@ public final class PlainSqlite implements AutoCloseable {
         settings = new ConnectionSettings(connection);
     }
 
-    /** What each statement gave, up to the failure that ends the command, on a connection of its own but for the file. */
+    /**
+     * Runs a command as if on a new connection to the file. Returns each statement's result, up to a failure that ends
+     * the command.
+     */
     List<String> run(Command.Write command) throws SQLException {
         Settings wanted = command.session().settings();
         settings.use(wanted == null ? Settings.NONE : wanted);
@@ -68,17 +71,20 @@ public final class PlainSqlite implements AutoCloseable {
         return seen;
     }
 
-    /** As another session. */
+    /** Resets the connection, as for a new session. */
     void beginAnew() throws SQLException {
         dropTemporaryObjects();
         settings.forget();
         settings.use(Settings.NONE);
-        // It only knows what it has set itself, and here the statements did.
+        // The settings object only resets what it set itself, and these were set by statements.
         run("PRAGMA case_sensitive_like = 0");
         run("PRAGMA writable_schema = 0");
     }
 
-    /** Here they live as long as the connection, elsewhere as long as the command or the transaction. */
+    /**
+     * Drops all temporary objects. In plain SQLite they last as long as the connection, but in Lightraft only as long
+     * as the command or transaction.
+     */
     void dropTemporaryObjects() throws SQLException {
         List<String> drops = new ArrayList<>();
         try (PreparedStatement objects = connection.prepareStatement(
@@ -98,7 +104,7 @@ public final class PlainSqlite implements AutoCloseable {
         return shown(statement, result(statement));
     }
 
-    /** A failure of another kind than SQLite's is none here. */
+    /** Runs a statement and returns its result. Only SQLite's own errors count as failures here. */
     public StatementResult result(Statement statement) {
         try (PreparedStatement prepared = connection.prepareStatement(statement.sql())) {
             Parameters.bind(prepared, statement);
@@ -107,19 +113,19 @@ public final class PlainSqlite implements AutoCloseable {
                 for (@Nullable Object[] row = cursor.next(); row != null; row = cursor.next()) {
                     rows.add(Arrays.asList(row));
                 }
-                boolean alters = statement.sql().startsWith("ALTER"); // has the column of a query that it runs within
+                boolean alters = statement.sql().startsWith("ALTER"); // ALTER shows the column of an internal query
                 return alters || cursor.columns().isEmpty()
                         ? new StatementResult.Changed(
                                 SqlHead.of(statement.sql()).countsRows() ? prepared.getUpdateCount() : 0, 0)
                         : new StatementResult.Rows(cursor.columns(), rows, 0, 0);
             }
         } catch (SQLException e) {
-            // The one error whose words are ours.
+            // SQLITE_FULL is the only error for which Lightraft has its own message.
             return SqlErrors.isPrimary(e, SqlErrors.FULL) ? CommandExecutor.SEQUENCE_EXHAUSTED : SqlErrors.failed(e);
         }
     }
 
-    /** Whether a transaction is open; asked of SQLite itself, which has no other way to tell. */
+    /** Returns whether a transaction is open. It tries a BEGIN, because SQLite offers no other way to ask. */
     boolean isInTransaction() throws SQLException {
         try {
             run("BEGIN");
@@ -171,9 +177,9 @@ public final class PlainSqlite implements AutoCloseable {
     }
 
     /**
-     * The rows of all tables but Lightraft's own, as a plain connection finds them, if it finds the file whole.
+     * Returns the rows of all tables except Lightraft's own, read through a plain connection. The file must be intact.
      *
-     * @param kinds of tables, as pragma_table_list has them
+     * @param kinds the kinds of tables to read, as pragma_table_list names them
      */
     public static String content(Path file, String... kinds) throws SQLException {
         StringBuilder content = new StringBuilder();

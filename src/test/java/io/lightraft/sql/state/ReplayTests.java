@@ -20,7 +20,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an interactive transaction recorded, applied on a node. */
+/** Tests how a node applies the statements that an interactive transaction recorded. */
 class ReplayTests {
 
     private static final RecordedStatement.Moment MOMENT = new RecordedStatement.Moment(1_700_000_000_000L, 7);
@@ -73,7 +73,7 @@ class ReplayTests {
         }
     }
 
-    /** Else the order of an unsorted INSERT … SELECT would depend on when a node was started. */
+    /** Otherwise the order of an unsorted INSERT … SELECT would depend on when a node was started. */
     @Test
     void whatItAnalysedGuidesTheNextEntryAsAfterARestart() throws SQLException {
         String plan = "EXPLAIN QUERY PLAN SELECT * FROM big JOIN small USING (b)";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A table may have a column that is called rowid, and is none. */
+/** A table may have a column named rowid that is not its rowid. */
 class RowidColumnTests {
 
     private static final String INSERT = "INSERT INTO t(rowid, a) VALUES(9223372036854775807, 1)";

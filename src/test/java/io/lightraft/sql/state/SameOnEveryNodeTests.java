@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What SQLite leaves to chance, or to how a connection came to know the schema. */
+/** Tests cases where SQLite acts at random, or depends on how a connection learned the schema. */
 class SameOnEveryNodeTests {
 
     @TempDir
@@ -79,7 +79,7 @@ class SameOnEveryNodeTests {
         assertThat(nodes.run("INSERT INTO t VALUES(" + call + ")")).containsExactly(new Changed(1, 2));
     }
 
-    /** Virtual tables keep statements prepared, and SQLite goes on counting where these have left off. */
+    /** Virtual tables keep their statements prepared, and SQLite's step count carries over between runs of them. */
     @Test
     void aWriteIntoAFullTextTableIsTooMuchForAllNodesOrForNone() throws Exception {
         nodes.run(new Command.ChangeSettings(Map.of("steps", 100_000L)));
@@ -98,7 +98,7 @@ class SameOnEveryNodeTests {
         assertThat(seen).containsExactlyInAnyOrder(true, false);
     }
 
-    /** Behind it SQLite draws rowids by chance. */
+    /** Once a table has the largest rowid, SQLite picks new rowids at random. */
     @Test
     void theLargestRowidIsKnownByTheTablesNewName() throws Exception {
         nodes.run("CREATE TABLE t(id INTEGER PRIMARY KEY, v)");
@@ -125,7 +125,7 @@ class SameOnEveryNodeTests {
         assertThat(nodes.run("INSERT INTO c(v) VALUES('y')")).containsExactly(new Changed(1, 2));
     }
 
-    /** Each script ends with the write; # stands for the largest rowid, which no text spells out. */
+    /** Each script ends with the write under test. # stands for the largest rowid, which no statement spells out. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -186,7 +186,7 @@ class SameOnEveryNodeTests {
         assertThat(nodes.value("SELECT count(*) FROM t")).isEqualTo(0L);
     }
 
-    /** It is never less than the longest definition. */
+    /** The limit for values is never less than the longest definition in the schema. */
     @Test
     void theLimitForValuesGoesByTheDefinitionsThatThereAreNow() throws Exception {
         nodes.run("CREATE TABLE t(a)", "CREATE VIEW v AS SELECT '" + "x".repeat(3_000_000) + "' AS a");

@@ -15,7 +15,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An entry that can't be read, and the word of an operator that it shall do nothing. */
+/** Tests an entry that can't be read, and an operator's order to skip it. */
 class SkipTests {
 
     @TempDir

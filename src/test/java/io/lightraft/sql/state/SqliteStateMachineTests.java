@@ -77,7 +77,7 @@ class SqliteStateMachineTests {
         machine.close();
     }
 
-    /** Else an INSERT … SELECT without ORDER BY numbers its rows in one order here and in another there. */
+    /** Otherwise an INSERT … SELECT without ORDER BY would number its rows differently on different nodes. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -99,7 +99,7 @@ class SqliteStateMachineTests {
         assertThat(run(join)).isEqualTo(plan);
     }
 
-    /** They are read without ORDER BY, and the planner counts on their order. */
+    /** SQLite reads the statistics without ORDER BY, and the planner relies on their order. */
     @Test
     void aSessionThatReversesUnorderedRowsDoesNotReverseTheStatistics() {
         run("CREATE TABLE t(a, b)", "CREATE INDEX i ON t(a)");
@@ -112,7 +112,7 @@ class SqliteStateMachineTests {
         assertThat(run(query)).isEqualTo(plan);
     }
 
-    /** SQLite computes date('now') as it prepares the statement, too, to look up how many rows there are. */
+    /** SQLite also evaluates date('now') while it prepares the statement, to estimate the number of rows. */
     @Test
     void plansWithTheTimeOfTheEntryAfterARestartAsWell() {
         run("CREATE TABLE events(day, kind)", "CREATE INDEX days ON events(day)", "CREATE INDEX kinds ON events(kind)");
@@ -126,7 +126,7 @@ class SqliteStateMachineTests {
         assertThat(before.toString()).contains("INDEX days");
     }
 
-    /** Such an index writes what it has kept back at the next savepoint, or at COMMIT. */
+    /** A full-text index buffers its changes, and writes them at the next savepoint or at COMMIT. */
     @ParameterizedTest
     @ValueSource(strings = {"fts4", "fts5"})
     void aFullTextIndexLeavesTheRowidToTheNextEntryInWhateverBatch(String module) {
@@ -170,7 +170,7 @@ class SqliteStateMachineTests {
                         Rows.class, found -> assertThat(found.rows()).hasSize(12));
     }
 
-    /** SQLite makes the programs of all of them in one recursion, on the stack of whoever asks for it. */
+    /** SQLite compiles all the triggers and foreign key actions in one recursion, on the caller's stack. */
     @Test
     void triggersAndKeysThatRunIntoEachOtherDontEndTheProcess() {
         StringBuilder table = new StringBuilder("CREATE TABLE t(id INTEGER PRIMARY KEY");
@@ -190,7 +190,7 @@ class SqliteStateMachineTests {
                         Rows.class, left -> assertThat(left.rows()).containsExactly(List.of(0L)));
     }
 
-    /** Each holds a statement on the other one, so that SQLite can't close a connection that has used them. */
+    /** Each table holds a statement on the other, so SQLite can't close a connection that has used them. */
     @ParameterizedTest
     @ValueSource(strings = {"fts4", "fts5"})
     void fullTextTablesThatReadEachOtherHoldNoSnapshot(String module) throws Exception {
@@ -301,7 +301,7 @@ class SqliteStateMachineTests {
     @Test
     void keepsChangesOverStatementsThatDoNotSetThem() {
         run("CREATE TABLE t(a)", "INSERT INTO t VALUES(1)");
-        assertThat(run("DROP TABLE t")).containsExactly(new Changed(1, 1)); // rqlite-js's own test has it so
+        assertThat(run("DROP TABLE t")).containsExactly(new Changed(1, 1)); // as rqlite-js's own test expects
     }
 
     @Test
@@ -342,7 +342,7 @@ class SqliteStateMachineTests {
                         Rows.class, rows -> assertThat(rows.rows()).containsExactly(List.of(0L)));
     }
 
-    /** As people wrote before SQLite had ON CONFLICT DO UPDATE. */
+    /** This is how people wrote upserts before SQLite had ON CONFLICT DO UPDATE. */
     @Test
     void aTriggerInsertsWhatItFoundNoRowToUpdateFor() {
         run("CREATE TABLE sale(what, n)", "CREATE TABLE total(what PRIMARY KEY, n)");
@@ -386,7 +386,7 @@ class SqliteStateMachineTests {
         }
     }
 
-    /** They don't notice when SQLite finds their own blobs too long. */
+    /** R-tree and full-text indexes don't notice when SQLite rejects their own blobs as too long. */
     @Test
     void aRecursionLeavesIndexesWhole() {
         run("CREATE VIRTUAL TABLE boxes USING rtree(id, low, high)", "INSERT INTO boxes VALUES(100, 1, 2)");
@@ -504,7 +504,7 @@ class SqliteStateMachineTests {
         assertThat(machine.applied().index()).isEqualTo(log.empty(null).index());
     }
 
-    /** Its origin runs it as a transaction then. */
+    /** The write's origin then runs it as a transaction. */
     @Test
     void doesNothingOfAWriteThatTakesTooMuchWork() {
         machine.close();
@@ -606,7 +606,9 @@ class SqliteStateMachineTests {
         assertThat(rows("SELECT count(*) FROM u")).containsExactly(List.of(0L));
     }
 
-    /** SQLite before 3.55 rolls all of it back, and nodes of the release before would stop at the COMMIT. */
+    /**
+     * SQLite before 3.55 rolls back the whole transaction, so nodes of the previous release would stop at the COMMIT.
+     */
     @Test
     void aSequenceThatHasEndedEndsATransactionAsLongAsANodeMayHaveAnOlderSqlite() throws Exception {
         run("CREATE TABLE s(id INTEGER PRIMARY KEY AUTOINCREMENT)", "INSERT INTO s VALUES(9223372036854775807)");
@@ -622,7 +624,7 @@ class SqliteStateMachineTests {
             writer.rollback();
             writer.begin();
             executor.start(SessionValues.NONE, 0);
-            // An older leader may have gone on behind it.
+            // An older leader may have continued the transaction after this failure.
             assertThat(executor.repeat(new RecordedStatement(insert, new Moment(1, 1))))
                     .isInstanceOf(Failed.class);
         }

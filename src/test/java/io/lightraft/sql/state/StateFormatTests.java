@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands, kept results, and Lightraft's own tables, which are also what a snapshot says of itself. */
+/** Pins the formats of commands, stored results and Lightraft's own tables, which are also a snapshot's metadata. */
 class StateFormatTests {
 
     private static final UUID ID = new UUID(1, 2);
@@ -54,7 +54,7 @@ class StateFormatTests {
                     List.of(new Column("a", "TEXT"), new Column("b", null)), List.of(Arrays.asList("x", null)), 1, 13),
             new StatementResult.Failed(19, "UNIQUE constraint failed: t.a"));
 
-    /** New in format 2. */
+    /** The commands that are new in format 2. */
     private static final Map<String, Command> COMMANDS = Map.of(
             "write",
             new Command.Write(
@@ -75,7 +75,7 @@ class StateFormatTests {
 
     private static final String REGISTRY = "_lightraft_registry";
 
-    /** New in format 3. */
+    /** The command that is new in format 3. */
     private static final Command.Load LOAD =
             new Command.Load(true, 5, new byte[32], () -> new ByteArrayInputStream(new byte[] {7, 8}));
 
@@ -99,7 +99,7 @@ class StateFormatTests {
         try (SqliteStateMachine machine = open()) {
             now.putAll(tables(machine));
         }
-        now.remove(REGISTRY); // of format 3
+        now.remove(REGISTRY); // new in format 3
         now.keySet().removeAll(fourth.names());
         golden.assertEqual(now);
     }
@@ -169,7 +169,7 @@ class StateFormatTests {
                 .containsExactly(3L);
     }
 
-    /** A database of the release before goes on as it is, until all nodes know the new rules. */
+    /** A database of the previous release stays as it is until all nodes know the new rules. */
     @Test
     void aFileOfFormat1GetsTheTablesOfNewerOnesWithAnEntry() throws Exception {
         try (Connection old = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("x.sqlite"))) {
@@ -226,7 +226,7 @@ class StateFormatTests {
 
             log = new Log(machine.applied().index());
             machine.apply(List.of(log.entry(new Command.RaiseRules(4))));
-            machine.apply(List.of(log.entry(new Command.RaiseRules(3)))); // late, of an earlier leader
+            machine.apply(List.of(log.entry(new Command.RaiseRules(3)))); // arrives late, from an earlier leader
             assertThat(machine.rules().inForce().getAsInt()).isEqualTo(4);
             assertThat(tables(machine)).containsAllEntriesOf(tables(made));
         }

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes statements of all kinds over a schema that changes meanwhile, from a seed. Many of them fail, on purpose. None
- * has an answer that depends on time or chance.
+ * Generates statements of all kinds from a seed, over a schema that keeps changing. Many of them fail on purpose. No
+ * answer depends on the time or on random numbers.
  */
 final class StatementMaker {
 
@@ -61,7 +61,10 @@ final class StatementMaker {
     static final String DEFERRED =
             "CREATE TABLE late(a REFERENCES p(a) DEFERRABLE INITIALLY DEFERRED, b INTEGER PRIMARY KEY)";
 
-    /** Beside {@link #SCHEMA}: tables of all kinds with the same columns, so that each can take the place of another. */
+    /**
+     * Tables in addition to {@link #SCHEMA}. They are of all kinds but have the same columns, so any of them can
+     * replace another.
+     */
     static final List<String> ALIKE = List.of(
             "CREATE TABLE m(a INT, b INT, c TEXT)",
             "CREATE TABLE n(a INTEGER PRIMARY KEY, b INT, c)",
@@ -92,7 +95,7 @@ final class StatementMaker {
         return settings == null ? Settings.NONE : settings;
     }
 
-    /** Of a session that has its own settings. */
+    /** Returns a random write command from a session with its own settings. */
     Command.Write command() {
         Settings settings = Commands.settings(random);
         Mode mode = Mode.values()[random.nextInt(3)];
@@ -108,7 +111,7 @@ final class StatementMaker {
         return new Command.Write(made, mode, new SessionValues(null, 0, settings), null);
     }
 
-    /** What is gone when its transaction or request ends. */
+    /** Returns statements that use temporary objects, which are gone when the transaction or request ends. */
     private List<Statement> temporary() {
         String[] kept = {
             "CREATE TEMP TABLE tmp AS SELECT a, b FROM t ORDER BY a",
@@ -133,8 +136,8 @@ final class StatementMaker {
     }
 
     /**
-     * Over {@link #ALIKE}, where much depends on the order in which SQLite comes upon rows, and so on what it knows of the
-     * tables. Plain SQLite may take another order; nodes may not.
+     * Returns a command on the {@link #ALIKE} tables. Its effect depends on the order in which SQLite finds rows, and
+     * so on what SQLite knows about the tables. Plain SQLite may use another order, but all nodes must use the same.
      */
     Command.Write ordered() {
         List<Statement> made = new ArrayList<>();
@@ -171,7 +174,7 @@ final class StatementMaker {
                         + (2 * number() + 1) + " % 101, n % " + (number() + 10) + ", 20 + n % 7 FROM r";
     }
 
-    /** What changes the schema, or what is known of it. */
+    /** Returns statements that change the schema or its statistics. */
     private List<String> planning() {
         String table = String.valueOf("mnoq".charAt(random.nextInt(4)));
         String index = "i" + random.nextInt(5);
@@ -239,7 +242,7 @@ final class StatementMaker {
         };
     }
 
-    /** From BEGIN to COMMIT or ROLLBACK, with savepoints between. */
+    /** Returns a transaction from BEGIN to COMMIT or ROLLBACK, with savepoints in between. */
     List<Statement> transaction() {
         List<Statement> made = new ArrayList<>();
         String[] begins = {"BEGIN", "BEGIN DEFERRED", "BEGIN IMMEDIATE", "BEGIN EXCLUSIVE TRANSACTION", "SAVEPOINT top"
@@ -268,7 +271,10 @@ final class StatementMaker {
         };
     }
 
-    /** A session asks for its changes(), right behind a statement that counts them, or with others between, and its rowid. */
+    /**
+     * Returns statements in which a session asks for its changes() and its last rowid, right after a write or with
+     * other statements in between.
+     */
     List<Statement> counted() {
         int n = number();
         String[] counting = {
@@ -296,7 +302,7 @@ final class StatementMaker {
         return made;
     }
 
-    /** Without parameters. */
+    /** Returns a random statement without parameters. */
     Statement typed() {
         while (true) {
             Statement made = statement();

@@ -29,14 +29,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tables dropped behind a {@code PRAGMA foreign_keys=OFF} that stands within their transaction, on a node and in plain
- * SQLite, which has the keys off before it begins: the same answers, schema and rows, and the same later on with keys.
+ * Drops tables after a {@code PRAGMA foreign_keys=OFF} inside their transaction. The reference is plain SQLite with
+ * foreign keys turned off before the transaction. Answers, schema and rows must be the same, also later with foreign
+ * keys on.
  */
 class TableRebuildTests {
 
     private static final String KEYS_OFF = "PRAGMA foreign_keys = 0";
 
-    /** A table p, and others that refer to it, each with another answer to a DELETE. */
+    /** A table p. The child tables below refer to it, each with a different ON DELETE action. */
     private static final String FAMILY = """
             CREATE TABLE p(id INTEGER PRIMARY KEY, v)
             """;
@@ -57,7 +58,10 @@ class TableRebuildTests {
             INSERT INTO refuses VALUES(1)
             """;
 
-    /** Without it ALTER TABLE looks whether views and triggers find all their tables, which they don't in the midst of it. */
+    /**
+     * Without this PRAGMA, ALTER TABLE checks that views and triggers find all their tables, which they don't in the
+     * middle of a rebuild.
+     */
     private static final String LEGACY = "PRAGMA legacy_alter_table = 1\n";
 
     private static final String REBUILD = """
@@ -67,7 +71,7 @@ class TableRebuildTests {
             ALTER TABLE new RENAME TO p
             """;
 
-    /** Shows whether the others refer to the table that is there now. */
+    /** Statements that show whether the child tables refer to the new table. */
     private static final String LATER = """
             DELETE FROM p WHERE id = 2
             DELETE FROM p WHERE id = 1
@@ -75,7 +79,11 @@ class TableRebuildTests {
             UPDATE p SET id = 30 WHERE id = 3
             """;
 
-    /** @param rebuild what stands in the transaction; as all of them, a statement a line */
+    /**
+     * One rebuild to compare. Each script has one statement per line.
+     *
+     * @param rebuild the statements inside the transaction
+     */
     record Case(String name, String before, String rebuild, String later) {
 
         @Override
@@ -319,7 +327,7 @@ class TableRebuildTests {
                 quoted("main /* ( */ . \"table\""));
     }
 
-    /** By a name as it is typed, in CREATE and in DROP. */
+    /** Returns a case that writes the table's name in the given way, in both CREATE and DROP. */
     private static Case quoted(String typed) {
         String name = typed.replaceFirst("^main.*\\. ?", "");
         String before = "CREATE TABLE " + typed + " /* ( */ (id INTEGER PRIMARY KEY, v UNIQUE)\n"
@@ -374,7 +382,11 @@ class TableRebuildTests {
         compare(one, true);
     }
 
-    /** @param recorded whether it is replayed as an interactive transaction, else one atomic entry */
+    /**
+     * Runs a case on a node and in plain SQLite, and compares them.
+     *
+     * @param recorded true to replay it as an interactive transaction, false to run it as one atomic entry
+     */
     private void compare(Case one, boolean recorded) throws SQLException {
         Path expected = directory.resolve(recorded + "-plain.sqlite");
         Path file = directory.resolve(recorded + ".sqlite");
@@ -400,7 +412,7 @@ class TableRebuildTests {
         }
     }
 
-    /** The name that a table gets has to fit its definition, however that is written. */
+    /** A table's new name must fit into its definition, however the definition is written. */
     @Test
     @Tag("thorough")
     void workWithEachTableThatPeopleHave() throws Exception {
@@ -474,7 +486,7 @@ class TableRebuildTests {
         }
     }
 
-    /** SQLite deletes the rows of a table with deferred keys all the same, if one is violated. */
+    /** If a deferred foreign key is violated, SQLite still deletes the rows of a dropped table that has such keys. */
     @Test
     void leaveTheSchemaAsItWasWhenTheyAreTooMuchForAnEntry() throws SQLException {
         ClusterLimits few = new ClusterLimits(200_000, 1 << 20, 1 << 20, 1 << 20, 1_000, true);

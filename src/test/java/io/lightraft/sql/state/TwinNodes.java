@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.sqlite.SQLiteConnection;
 
-/** Two nodes that apply the same entries: one goes on and on, the other one is started anew before each entry. */
+/** Two nodes that apply the same entries. One keeps running, and the other is restarted before each entry. */
 final class TwinNodes implements AutoCloseable {
 
     private final Path directory;
@@ -52,7 +52,7 @@ final class TwinNodes implements AutoCloseable {
         return run(log.entry(command));
     }
 
-    /** The same between BEGIN and COMMIT. */
+    /** Applies statements as an interactive transaction, and compares the nodes. */
     List<StatementResult> runAsTransaction(String... statements) throws Exception {
         return run(Log.recorded(steady, Log.command(false, statements), new Random(1)));
     }
@@ -78,7 +78,7 @@ final class TwinNodes implements AutoCloseable {
         }
     }
 
-    /** Changes both files behind the nodes' back, and starts them again. */
+    /** Changes both files behind the nodes' backs, and restarts the nodes. */
     void edit(String sql) throws SQLException {
         steady.close();
         restarted.close();
@@ -92,7 +92,7 @@ final class TwinNodes implements AutoCloseable {
         restarted = open("restarted");
     }
 
-    /** The only result of a query. */
+    /** Runs a query and returns its only value. */
     Object value(String query) throws Exception {
         StatementResult result = run(query).get(0);
         assertThat(result).isInstanceOf(StatementResult.Rows.class);

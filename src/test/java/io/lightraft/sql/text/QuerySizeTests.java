@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Against the length of SQLite's own program for each query. */
+/** Compares the estimated size of each query with the length of SQLite's own program for it. */
 class QuerySizeTests {
 
     private static final int VIEWS = 12;
@@ -156,7 +156,7 @@ class QuerySizeTests {
         assertThat(QuerySize.atMost("INSERT INTO t SELECT * FROM d")).isZero();
     }
 
-    /** Whatever stands there: SQLite will say what is wrong. */
+    /** The estimate must accept any text, and leave it to SQLite to report what is wrong. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     SELECT

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people are shown is what they wrote, though Lightraft's own tables are kept out of it. */
+/** Users are shown the SQL that they wrote, even though it is rewritten to hide Lightraft's own tables. */
 class ShownTextTests {
 
     @ParameterizedTest

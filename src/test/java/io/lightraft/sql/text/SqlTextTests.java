@@ -96,7 +96,7 @@ class SqlTextTests {
         assertThat(text.refusal().isEmpty()).as("a reason when refused").isNotEqualTo(kind == Kind.REFUSED);
     }
 
-    /** Libraries send them with every connection, and dumps begin and end with them. */
+    /** Libraries send PRAGMAs on every connection, and dumps begin and end with them. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     READ        | table_info(t)
@@ -167,7 +167,7 @@ class SqlTextTests {
         assertThat(text.sql()).isEqualTo("PRAGMA foreign_keys = " + (on ? 1 : 0));
     }
 
-    /** As {@code .dump} writes a virtual table: with its schema, and then the content of its own tables. */
+    /** {@code .dump} writes a virtual table as an insert into the schema, followed by the rows of its shadow tables. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
         WRITE   | INSERT INTO sqlite_schema(type,name,tbl_name,rootpage,sql)VALUES('table','f','f',0,'CREATE VIRTUAL TABLE f USING fts5(a, b=''c'')')

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes every way through a program that asks it at each fork, one after the other. The first way out of a fork is the
- * usual one; a way takes another at no more than so many forks.
+ * Explores the paths through a program, one after another. The program calls {@link #choose} at each fork. The first
+ * branch of a fork is the usual one, and a path takes another branch at only a limited number of forks.
  */
 final class Branches {
 
@@ -15,13 +15,17 @@ final class Branches {
     private final List<Integer> widths = new ArrayList<>();
     private int next;
 
-    /** @param maxForks behind these every way is the usual one */
+    /**
+     * Creates an explorer with limits on each path.
+     *
+     * @param maxForks after this many forks, a path always takes the usual branch
+     */
     Branches(int maxForks, int maxUnusual) {
         this.maxForks = maxForks;
         this.maxUnusual = maxUnusual;
     }
 
-    /** @return 0 to {@code ways - 1} */
+    /** Returns the branch to take at this fork, from 0 to {@code ways - 1}. */
     int choose(int ways) {
         if (next == maxForks) {
             return 0;
@@ -33,7 +37,7 @@ final class Branches {
         return taken.get(next++);
     }
 
-    /** Goes back to the beginning, for another way than all before; false when there is none. */
+    /** Goes back to the start for a path not taken yet. Returns false if there is none. */
     boolean nextWay() {
         next = 0;
         while (!taken.isEmpty()) {

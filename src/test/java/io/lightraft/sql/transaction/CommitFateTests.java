@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whoever is told "rolled back" begins again, and pays twice if it was not. So every way to an answer is taken here:
- * requests and answers that are lost or late, a leader that forgets, another one with and without the entry, a state that
- * has forgotten, a node that is cut off, and these in any order.
+ * A client that is told "rolled back" starts over, and pays twice if the transaction had in fact committed. So this
+ * test explores every path to an answer, with these faults in any order: lost or late requests and answers, a leader
+ * that forgets the transaction, a new leader with or without the entry, a database that has forgotten the key, and a
+ * node that is cut off.
  */
 class CommitFateTests {
 
@@ -33,7 +34,7 @@ class CommitFateTests {
 
     private int rows;
 
-    /** By which a COMMIT may be known. */
+    /** The key by which a COMMIT can be looked up. */
     private enum Key {
         NONE,
         OF_COMMIT,

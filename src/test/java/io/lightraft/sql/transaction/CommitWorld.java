@@ -36,20 +36,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a COMMIT can meet on its way: a leader with real transactions, a session's node with a state of its own, and between
- * them a network, a log and a clock that do at each step what {@link Branches} say.
+ * Simulates everything that a COMMIT meets: a leader with real transactions, and a session's node with its own
+ * database. The network, log and clock between them do at each step what {@link Branches} chooses.
  */
 final class CommitWorld
         implements TransactionEnvironment, TransactionTime, Replicator<List<StatementResult>>, AutoCloseable {
 
     private static final NodeId HOST = NodeId.of(0);
     private static final NodeId OTHER = NodeId.of(2);
-    /** Pauses take so much longer, as each means a look at the database. */
+    /** The factor by which pauses are stretched. That makes fewer of them, and each costs a database lookup. */
     private static final int HURRY = 50;
 
     private static final long LEADER_FORGETS_NANOS = TimeUnit.SECONDS.toNanos(61);
 
-    /** Appended by the leader and not committed yet. */
+    /** A command that the leader has appended but not yet committed. */
     private record Pending(byte[] command, CompletableFuture<List<StatementResult>> result) {}
 
     private final SqliteStateMachine cluster;
@@ -79,7 +79,7 @@ final class CommitWorld
         deliver();
     }
 
-    /** All is well, until a COMMIT is asked for. */
+    /** Starts a new run. No fault happens until a COMMIT is requested. */
     void begin(Branches newBranches, Deadline newDeadline) {
         deadline = newDeadline;
         branches = newBranches;
@@ -89,18 +89,18 @@ final class CommitWorld
         deliver();
     }
 
-    /** Until then what is appended is under way. */
+    /** Keeps appended entries uncommitted until the given time has passed. */
     void commitsFrom(Duration later) {
         majorityFromNanos = nanos + later.toNanos();
     }
 
-    /** What is under way comes to its end, and nothing goes wrong any more. */
+    /** Finishes everything that is in flight, with no more faults. */
     void settleAll() {
         forks = false;
         late.forEach(request -> server.handle(NodeId.of(1), request));
         late.clear();
         commitPending();
-        nanos += LEADER_FORGETS_NANOS; // and with it what nobody has ended
+        nanos += LEADER_FORGETS_NANOS; // the leader forgets abandoned transactions too
         server.endOverdue();
     }
 
@@ -115,7 +115,7 @@ final class CommitWorld
         return forks ? branches.choose(ways) : 0;
     }
 
-    /** Something may happen between any two steps. */
+    /** Injects a fault, or none. This may happen between any two steps. */
     private void somethingHappens() {
         switch (choose(6)) {
             case 1 -> leaderForgets();
@@ -133,14 +133,14 @@ final class CommitWorld
 
     private void leaderForgets() {
         nanos += Math.min(LEADER_FORGETS_NANOS, Math.max(0, deadline.nanoTime() - nanos));
-        server.endOverdue(); // ends what is idle
+        server.endOverdue(); // ends idle transactions
         server.endOverdue();
     }
 
     private void changeLeader(boolean entriesSurvive) {
         leader = OTHER;
         term++;
-        server.endOverdue(); // which ends what could write
+        server.endOverdue(); // ends the transactions that could write
         if (entriesSurvive) {
             commitPending();
         }
@@ -150,10 +150,10 @@ final class CommitWorld
         pending.clear();
     }
 
-    /** As many other transactions do. */
+    /** Pushes the COMMIT's key out of the database, as many other transactions would. */
     private void pushOut() {
         if (!lock.isOver()) {
-            return; // they wait
+            return; // the other transactions would wait for the lock
         }
         commitPending();
         IdempotencyKey other = IdempotencyKey.ofTransaction(UUID.randomUUID());
@@ -196,7 +196,7 @@ final class CommitWorld
         }
     }
 
-    // What the session's node has around it.
+    // The environment of the session's node.
 
     @Override
     public TransactionTime time() {
@@ -226,7 +226,7 @@ final class CommitWorld
         long end = nanos + patience.toNanos();
         somethingHappens();
         int fate = cutOff ? 1 : choose(4);
-        if (fate == 1) { // lost
+        if (fate == 1) { // the request is lost
             nanos = Math.max(nanos, end);
             throw new IOException("lost");
         }
@@ -237,7 +237,7 @@ final class CommitWorld
         }
         long left = Math.min(request.timeout().toNanos(), Math.max(0, end - nanos));
         TransactionReply reply = server.handle(NodeId.of(1), request.within(Duration.ofNanos(left)));
-        if (fate == 2) { // done, and nobody heard of it
+        if (fate == 2) { // the request is done, but its answer is lost
             somethingHappens();
             TransactionReply other = otherwise.get();
             if (other != null) {
@@ -261,7 +261,7 @@ final class CommitWorld
             nanos += timeout.toNanos();
             return false;
         }
-        commitPending(); // nothing behind them is committed before
+        commitPending(); // no later entry can commit before these
         deliver();
         return true;
     }

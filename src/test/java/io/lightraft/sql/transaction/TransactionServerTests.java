@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests of one transaction come over a network that may deliver them late, or twice. */
+/** A transaction's requests come over a network that may deliver them late or twice. */
 class TransactionServerTests {
 
     private static final TransactionLimits SMALL = new TransactionLimits(60_000, 5_000, 600_000, 60_000, 1 << 20);
@@ -102,7 +102,7 @@ class TransactionServerTests {
         Thread.currentThread().interrupt();
         ask(name, 0, Kind.CLOSE);
         assertThat(Thread.interrupted()).isTrue();
-        server.suspend(); // fails while one is left
+        server.suspend(); // fails if a transaction is left
     }
 
     @Test
@@ -117,7 +117,7 @@ class TransactionServerTests {
                 .containsExactly(new StatementResult.Failed(1, "table t already exists"));
     }
 
-    /** A session that gets no answer sends its request again, and what ran before the failure would be done twice. */
+    /** A session that gets no answer resends its request, so the statements before the failure would run twice. */
     @Test
     void aTransactionEndsWhereItsLeaderFails() {
         ask(1, "CREATE TABLE t(a)");
@@ -185,7 +185,7 @@ class TransactionServerTests {
                         rows -> assertThat(rows.rows()).containsExactly(List.of("of the snapshot", 0L)));
     }
 
-    /** The log would take more than it is made for; a part of the transaction is never committed. */
+    /** The transaction would be too large for the log, and committing only a part of it is never allowed. */
     @Test
     void aTransactionThatIsTooLongIsOverAsAWhole() {
         server.close();
