@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Who reads an advice can follow it. */
+/** Each piece of advice must be one that its reader can follow. */
 class HowToTests {
 
     private static String source(String file) throws IOException {

@@ -15,7 +15,7 @@ import org.springframework.boot.logging.logback.WhitespaceThrowableProxyConverte
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 
-/** The lines that a node writes, whatever a client or another node got into what is logged. */
+/** Tests a node's log lines when they contain arbitrary text from a client or another node. */
 class LogLinesTests {
 
     private static final String[] LINE_ENDS = {"\n", "\r\n", "\r", "\u0085", "\u2028"};

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code target/lightraft/bin/lightraft}, as people type it. */
+/** Runs {@code target/lightraft/bin/lightraft} as a user would. */
 @Tag("thorough")
 @DisabledOnOs(OS.WINDOWS)
 class StartScriptIT {
@@ -36,7 +36,7 @@ class StartScriptIT {
                 .doesNotContain("node=0", "WARN");
     }
 
-    /** @return what it wrote to stderr */
+    /** Starts and stops a node, and returns what it wrote to stderr. */
     private String startAndStop() throws IOException, InterruptedException {
         Path script = Path.of(System.getProperty("basedir", "."), "target", "lightraft", "bin", "lightraft");
         ProcessBuilder builder = new ProcessBuilder(script.toAbsolutePath().toString(), "1")

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code bin/lightraft} asks Java for, shown by a program in the place of Java, in the order in which Java reads it. */
+/** Tests the JVM options of {@code bin/lightraft}. A fake java prints them in the order in which Java reads them. */
 @DisabledOnOs(OS.WINDOWS)
 class StartScriptTests {
 
@@ -95,7 +95,7 @@ class StartScriptTests {
         assertThat(options("17.0.15", "-Dy=\"c d\" \"@" + file + "\"")).doesNotContain("-XX:+UseSerialGC");
     }
 
-    /** Java refuses to begin with more than it may have. */
+    /** Java refuses to start if the initial heap is larger than the maximum. */
     @Test
     void beginsWithNoMoreMemoryThanTheOperatorAllows() throws Exception {
         for (String most : List.of("-Xmx30m", "-Xmx8M", "-Xmx30000k", "-Xmx30000000", "-XX:MaxHeapSize=30m")) {
@@ -106,14 +106,14 @@ class StartScriptTests {
         }
     }
 
-    /** Of two, Java takes the last one. */
+    /** If an option is given twice, Java uses the last one. */
     @Test
     void putsTheOperatorsOptionsBehindItsOwn() throws Exception {
         List<String> options = options("25.0.3", "-Xms1g -Xmx2g");
         assertThat(options.stream().filter(option -> option.startsWith("-Xm"))).endsWith("-Xms1g", "-Xmx2g");
     }
 
-    /** Java 25 refuses to start with both. */
+    /** Java 25 refuses to start with both the script's archive and the operator's. */
     @ParameterizedTest
     @ValueSource(strings = {"-Xshare:off", "-XX:SharedArchiveFile=other.jsa", "-XX:AOTMode=off"})
     void leavesTheArchiveOfClassesToAnOperatorWhoChoosesOne(String given) throws Exception {

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Whether a cluster gets slower or larger with time: rows come, change and go while others are read, and equally many stay.
- * Prints a table in Markdown, with a row for each minute.
+ * Measures whether a cluster gets slower or larger over time. Rows are inserted, updated, deleted and read, and their
+ * number stays the same. Prints a Markdown table with a row for each minute.
  */
 final class Ageing {
 
@@ -47,7 +47,7 @@ final class Ageing {
                     cluster.residentMegabytes(),
                     cluster.logMegabytes());
         }
-        // Not the minute after the start, in which Java compiles.
+        // Skip the first minute, in which the JIT compiles.
         int tenth = (minutes + 9) / 10;
         System.out.printf(
                 Locale.ROOT,
@@ -61,7 +61,7 @@ final class Ageing {
         return values.stream().mapToLong(Long::longValue).sum();
     }
 
-    /** As many reads as writes. */
+    /** A client that does as many reads as writes. */
     private final class MixedLoad implements Client {
 
         private final HttpConnection connection;

@@ -5,15 +5,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Three nodes of Lightraft, and three of etcd where it is on the PATH, in turn and under the same load. Prints a table in
- * Markdown with the ratio of both, and draws them in target/performance.svg: the machine matters less for ratios than for the
- * figures.
+ * Measures three Lightraft nodes and then, if etcd is on the PATH, three etcd nodes under the same load. Prints a
+ * Markdown table with their ratios, and draws the ratios in target/performance.svg. Ratios depend less on the machine
+ * than absolute figures do.
  *
- * <p>Usage, once packaged: {@code java -cp target/test-classes io.lightraft.bench.ClusterBenchmark [SECONDS [ROUNDS
- * [NAME...]]]}, with the seconds of each measurement (5), how often all of it is done (1; the medians are printed), and parts
- * of the names of what is measured (all): {@code 5 1 "Lightraft: writes/s, 64 clients"} leaves etcd out, too.
+ * <p>Usage, after packaging: {@code java -cp target/test-classes io.lightraft.bench.ClusterBenchmark [SECONDS [ROUNDS
+ * [NAME...]]]}. SECONDS is the length of each measurement (5). ROUNDS is how often everything runs (1); the medians are
+ * printed. Each NAME selects measurements by a part of their name (all). For example, {@code 5 1 "Lightraft: writes/s,
+ * 64 clients"} also leaves out etcd.
  *
- * <p>Instead of all that, {@code -Dageing=MINUTES} shows what time does to Lightraft, and {@code -Dsize=MB} what data does.
+ * <p>Alternatively, {@code -Dageing=MINUTES} shows how Lightraft behaves over time, and {@code -Dsize=MB} how it
+ * behaves with much data.
  */
 final class ClusterBenchmark {
 

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes a second while ten consoles are open, beside those while none is: one after the other, in pairs whose order
- * alternates. A console asks as its page does, so that no browser takes the machine's processors.
+ * Compares writes per second with ten consoles open and with none, in pairs of runs whose order alternates. The
+ * consoles are simulated by sending the page's requests, so that no browser uses the machine's processors.
  *
- * <p>Usage, once packaged: {@code java -cp target/test-classes io.lightraft.bench.ConsoleBenchmark [SECONDS [PAIRS
- * [CLIENTS]]]}, with the seconds of each measurement (10), how many pairs (6), and how many clients write (64).
+ * <p>Usage, after packaging: {@code java -cp target/test-classes io.lightraft.bench.ConsoleBenchmark [SECONDS [PAIRS
+ * [CLIENTS]]]}, with the seconds of each measurement (10), the number of pairs (6), and the number of writing clients
+ * (64).
  */
 final class ConsoleBenchmark {
 
@@ -62,7 +63,7 @@ final class ConsoleBenchmark {
         return perSecond;
     }
 
-    /** Asks for the cluster each second, until it is interrupted. */
+    /** Polls the cluster's state once a second, until it is interrupted. */
     private record Console(String address) implements Runnable {
 
         @Override

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Where the CPU time of a write goes: a table in Markdown, by groups of threads, of the leader and of a follower. */
+/** Prints a Markdown table of the CPU time of a write by thread group, for the leader and for a follower. */
 final class CpuBudget {
 
-    /** Names of threads, which Linux cuts after 15 characters. On a follower, http is what comes from the leader. */
+    /** Thread name patterns. Linux cuts names at 15 characters. On a follower, http handles the leader's messages. */
     private static final Map<String, String> GROUPS = new LinkedHashMap<>();
 
     static {

@@ -30,8 +30,8 @@ import java.util.Random;
 import java.util.UUID;
 
 /**
- * Makes a backup with the log of a day, as a cluster would that takes about a hundred small writes a second: half of them add a
- * row, half change one. {@code restore} is measured with it.
+ * Makes a backup with one day of log from a cluster that takes about a hundred small writes a second: half of them
+ * add a row, half change one. {@code restore} is measured with it.
  *
  * <pre>java -cp target/test-classes:… io.lightraft.bench.DayOfWrites FOLDER [WRITES]</pre>
  */

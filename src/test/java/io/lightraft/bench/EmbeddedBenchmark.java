@@ -18,9 +18,9 @@ import javax.sql.DataSource;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * What a statement takes in an application that has its node within, beside the same by HTTP on this machine.
+ * Compares the latency of a statement on an embedded node with its latency over local HTTP.
  *
- * <p>Usage: {@code EmbeddedBenchmark PORT [ROUNDS]}, a free port and how often to measure.
+ * <p>Usage: {@code EmbeddedBenchmark PORT [ROUNDS]}, with a free port and how often to measure.
  */
 final class EmbeddedBenchmark {
 
@@ -38,7 +38,7 @@ final class EmbeddedBenchmark {
     public static void main(String[] args) throws Exception {
         int port = Integer.parseInt(args[0]);
         int rounds = args.length > 1 ? Integer.parseInt(args[1]) : 3;
-        new Driver(); // registered by its class
+        new Driver(); // loading the class registers the driver
         Path directory = Files.createTempDirectory("lightraft-bench");
         String url = "jdbc:lightraft://127.0.0.1:" + port + "/?level=";
         try (EmbeddedNode node = new EmbeddedNode(properties(directory, port, "linearizable"), failure -> {})) {
@@ -124,7 +124,7 @@ final class EmbeddedBenchmark {
                 there[count / 2] / 1e3);
     }
 
-    /** Nanoseconds of each, the shortest first. */
+    /** Returns the nanoseconds that each run took, shortest first. */
     private static long[] measure(int count, Work work) throws SQLException {
         long[] nanos = new long[count];
         for (int i = 0; i < count; i++) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** By its JSON gateway, which is what speaks HTTP there. */
+/** Three etcd nodes, used through etcd's JSON gateway, which is its HTTP interface. */
 final class EtcdCluster extends MeasuredCluster {
 
     EtcdCluster() throws IOException {}

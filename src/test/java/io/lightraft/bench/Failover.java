@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** How long nobody can write when a leader is killed, and how soon it is back. */
+/** Measures how long writes are impossible after the leader is killed, and how soon that node is ready again. */
 final class Failover {
 
     private static final int KILLS = 5;
 
     private Failover() {}
 
-    /** Each time somebody else has to lead. */
+    /** Kills the leader several times. Each time another node has to take over. */
     static void measure(MeasuredCluster cluster, Figures figures) throws Exception {
         for (int i = 0; i < KILLS; i++) {
             TimeUnit.SECONDS.sleep(2);
@@ -23,7 +23,7 @@ final class Failover {
         }
     }
 
-    /** Somebody tries every 20 ms at another node, whatever has become of the tries before. */
+    /** Times the first successful write. A new attempt goes to a follower every 20 ms, without waiting for the last. */
     private static double untilWritten(MeasuredCluster cluster, int leader) throws Exception {
         Workload writes =
                 cluster.workload(Work.WRITES, MeasuredCluster.follower(leader)).orElseThrow();

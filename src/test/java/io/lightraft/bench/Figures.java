@@ -10,10 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What was measured of either cluster, in every round. */
+/** The measurements of both clusters, from all rounds. */
 final class Figures {
 
-    /** By what was measured, and whom. */
+    /** The values by name of the measurement, and then by cluster. */
     private final Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
 
     void record(MeasuredCluster cluster, String name, double figure) {
@@ -23,7 +23,7 @@ final class Figures {
                 .add(figure);
     }
 
-    /** The medians, as a table in Markdown and as a picture. */
+    /** Prints the medians as a Markdown table, and draws them as a picture. */
     void print(Path picture) throws IOException {
         System.out.println("| | Lightraft | etcd | ratio |\n|---|---|---|---|");
         Map<String, Double> ratios = new LinkedHashMap<>();
@@ -41,7 +41,7 @@ final class Figures {
         Files.writeString(picture, RatioPicture.of(ratios));
     }
 
-    /** Nothing for what was not measured. */
+    /** Formats a figure, or returns an empty string if it was not measured. */
     private static String printed(String format, double figure) {
         return Double.isNaN(figure) ? "" : String.format(Locale.ROOT, format, figure);
     }

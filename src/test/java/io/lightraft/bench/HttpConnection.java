@@ -12,12 +12,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A kept-alive connection that understands just enough HTTP, over a bare socket: clients share the machine with what they
- * measure, and should cost it little.
+ * A keep-alive connection that speaks just enough HTTP over a bare socket. The clients share the machine with the
+ * cluster that they measure, so they must be cheap.
  */
 final class HttpConnection implements AutoCloseable {
 
-    /** {@code -Duser=NAME:PASSWORD} where one has to log in. */
+    /** The Authorization header from {@code -Duser=NAME:PASSWORD}, for clusters that require a login. */
     private static final String LOGIN = Optional.ofNullable(System.getProperty("user"))
             .map(user -> "Authorization: Basic "
                     + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)) + "\r\n")
@@ -35,12 +35,16 @@ final class HttpConnection implements AutoCloseable {
         in = new BufferedInputStream(socket.getInputStream());
     }
 
-    /** @throws IOException also when the answer is an error */
+    /**
+     * @throws IOException if the connection fails or the answer is an error
+     */
     String get(String path) throws IOException {
         return send("GET", path, "");
     }
 
-    /** @throws IOException also when the answer is an error */
+    /**
+     * @throws IOException if the connection fails or the answer is an error
+     */
     String post(String path, String json) throws IOException {
         return send("POST", path, json);
     }

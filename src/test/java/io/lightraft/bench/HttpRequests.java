@@ -5,10 +5,10 @@ import io.lightraft.bench.Load.Workload;
 import java.io.IOException;
 import java.util.List;
 
-/** One POST after the other, each client over a connection of its own. */
+/** A workload in which each client sends one POST after another over its own connection. */
 record HttpRequests(List<String> addresses, String path, Body body) implements Workload {
 
-    /** What a client sends as its nth request. */
+    /** Makes the body of a client's nth request. */
     interface Body {
         String of(int client, long n);
     }

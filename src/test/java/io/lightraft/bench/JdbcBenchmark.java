@@ -10,8 +10,8 @@ import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * What the JDBC driver costs: the same statements to a cluster that runs, by {@link JdbcTemplate} with a pool, and as plain
- * HTTP requests of the load generator, in turn.
+ * Measures the JDBC driver's overhead. It sends the same statements to a running cluster, in turn through {@link
+ * JdbcTemplate} with a pool and as the load generator's plain HTTP requests.
  *
  * <p>Usage: {@code JdbcBenchmark SECONDS HOST:PORT...}
  */
@@ -29,7 +29,7 @@ final class JdbcBenchmark {
         List<String> addresses = Arrays.asList(args).subList(1, args.length);
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl("jdbc:lightraft://" + String.join(",", addresses) + "/");
-        config.setDriverClassName("io.lightraft.jdbc.Driver"); // which only its own jar tells
+        config.setDriverClassName("io.lightraft.jdbc.Driver"); // only the driver's jar has the service file
         config.setMaximumPoolSize(CLIENTS[CLIENTS.length - 1]);
         try (HikariDataSource pool = new HikariDataSource(config)) {
             JdbcTemplate jdbc = new JdbcTemplate(pool);

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.Locale;
 
 /**
- * Whether writes get slower when there is much data already, in rows of 1 kB with an index in random order. A small table is
- * measured before and after it, as Java gets faster meanwhile.
+ * Measures whether writes get slower in a large table, with rows of 1 kB and an index in random order. A small table is
+ * measured before and after, because the JVM gets faster in the meantime.
  */
 final class LargeTable {
 

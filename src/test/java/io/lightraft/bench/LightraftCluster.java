@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Nodes of Lightraft, as their users start them. */
+/** Lightraft nodes, started the way users start them. */
 final class LightraftCluster extends MeasuredCluster {
 
     private static final int ROWS = 10_000;
@@ -21,7 +21,9 @@ final class LightraftCluster extends MeasuredCluster {
 
     private final List<String> command;
 
-    /** @param command that starts a node */
+    /**
+     * @param command the command that starts a node
+     */
     LightraftCluster(String... command) throws IOException {
         this.command = List.of(command);
         StringBuilder toml = new StringBuilder("[cluster]\nname = \"benchmark\"\n");
@@ -33,7 +35,7 @@ final class LightraftCluster extends MeasuredCluster {
         Files.writeString(directory.resolve("lightraft.toml"), toml);
     }
 
-    /** By the start script, whose first start only makes an archive of classes. */
+    /** Returns a cluster that uses the start script, after a training run that only creates the class archive. */
     static LightraftCluster byScript() throws Exception {
         String script = Path.of("target", "lightraft", "bin", "lightraft")
                 .toAbsolutePath()
@@ -129,12 +131,12 @@ final class LightraftCluster extends MeasuredCluster {
                         "[[\"SELECT value FROM read WHERE id = ?\"," + (1 + (client * 7919L + n * 31) % ROWS) + "]]");
     }
 
-    /** Of one node, as all are alike. */
+    /** Returns the size of one node's database. All nodes have the same. */
     long databaseMegabytes() throws IOException {
         return Files.size(directory.resolve("data/node-0.sqlite")) >> 20;
     }
 
-    /** Of all nodes. */
+    /** Returns the total size of all nodes' logs. */
     long logMegabytes() throws IOException {
         long bytes = 0;
         for (int node = 0; node < NODES; node++) {
@@ -145,7 +147,7 @@ final class LightraftCluster extends MeasuredCluster {
         return bytes >> 20;
     }
 
-    /** Of all nodes. */
+    /** Returns the total resident memory of all nodes. */
     long residentMegabytes() throws IOException {
         long kilobytes = 0;
         for (int node = 0; node < NODES; node++) {

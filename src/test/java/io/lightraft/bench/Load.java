@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Clients that do one thing after the other, each in a thread of its own. */
+/** Clients that send one request after another, each in its own thread. */
 final class Load {
 
     private static final int MICROS = 10_000_000;
@@ -17,14 +17,16 @@ final class Load {
     }
 
     interface Client extends AutoCloseable {
-        /** Returns when it was answered. */
+        /** Sends the nth request and waits for the answer. */
         void once(long n) throws IOException;
 
         @Override
         void close() throws IOException;
     }
 
-    /** @param p50Micros of the time until an answer, half of which were faster */
+    /**
+     * @param p50Micros the median latency
+     */
     record Result(double perSecond, long p50Micros, long p99Micros, long maxMicros) {}
 
     private final AtomicLongArray latencyCounts = new AtomicLongArray(MICROS / MICROS_A_BUCKET);

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Three nodes on this machine, each a process, with what is sent to them. */
+/** Three node processes on this machine, and the workloads for them. */
 abstract class MeasuredCluster implements AutoCloseable {
 
     static final int NODES = 3;
@@ -30,22 +30,22 @@ abstract class MeasuredCluster implements AutoCloseable {
 
     abstract List<String> command(int node);
 
-    /** Of its HTTP port. */
+    /** Returns the address of the node's HTTP port. */
     abstract String address(int node);
 
-    /** The leader, or -1, as this node has it. Fails while it isn't ready. */
+    /** Returns the leader that this node knows, or -1. Fails while the node isn't ready. */
     abstract int leader(int node) throws IOException;
 
     abstract void setUp(HttpConnection leader) throws IOException;
 
-    /** @return nothing if it can't do that */
+    /** Returns the workload for this kind of work, or empty if the cluster does not support it. */
     abstract Optional<Workload> workload(Work work, int node);
 
     Workload requests(int node, String path, HttpRequests.Body body) {
         return new HttpRequests(List.of(address(node)), path, body);
     }
 
-    /** @return what came of it after the warm-up */
+    /** Runs a workload, and returns the figures measured after the warm-up. */
     Result load(Work work, int node, int clients, int warmUpSeconds, int seconds) throws InterruptedException {
         return Load.run(clients, warmUpSeconds, seconds, workload(work, node).orElseThrow());
     }
@@ -72,12 +72,14 @@ abstract class MeasuredCluster implements AutoCloseable {
                 .start();
     }
 
-    /** Or somebody else's cluster would be written to, and measured. */
+    /**
+     * Fails if the address is in use. Otherwise the benchmark would write to somebody else's cluster and measure it.
+     */
     private static void refuseStranger(String address) {
         try {
             new HttpConnection(address).close();
         } catch (IOException e) {
-            return; // Nobody is there, as it should be.
+            return; // Nobody listens there, as expected.
         }
         throw new IllegalStateException(address + " is in use; stop what listens there");
     }
@@ -86,7 +88,7 @@ abstract class MeasuredCluster implements AutoCloseable {
         return directory.resolve(name() + "-" + node + ".log");
     }
 
-    /** @return milliseconds from the start of the process until it is ready */
+    /** Restarts a node, and returns the milliseconds from its start until it is ready. */
     long restart(int node) throws Exception {
         processes.get(node).waitFor();
         long start = System.nanoTime();
@@ -95,7 +97,7 @@ abstract class MeasuredCluster implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
     }
 
-    /** All nodes at once. */
+    /** Restarts all nodes at once. */
     void restart() throws Exception {
         processes.forEach(Process::destroy);
         for (int node = 0; node < NODES; node++) {
@@ -107,7 +109,7 @@ abstract class MeasuredCluster implements AutoCloseable {
         awaitLeader();
     }
 
-    /** With SIGKILL. */
+    /** Kills a node with SIGKILL. */
     void kill(int node) {
         processes.get(node).destroyForcibly();
     }

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 
-/** A session as with nc. */
+/** A session like one with nc. */
 final class Nc implements AutoCloseable {
 
     private static final String PROMPT = "\nlightraft=# ";
@@ -25,7 +25,7 @@ final class Nc implements AutoCloseable {
         answer();
     }
 
-    /** What a session asks as its nth thing. */
+    /** Sends a session's nth request. */
     interface Asking {
         void ask(Nc nc, long n) throws IOException;
     }

@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Writes to two clusters that run, in turn, and tells the ratio of the second to the first: what a setting costs that only one
- * of them has. Their order changes from pair to pair.
+ * Writes to two running clusters in turn, and prints the ratio of the second to the first. This shows the cost of a
+ * setting that only one of them has. The order alternates from pair to pair.
  *
  * <p>Usage: {@code PairedWrites CLIENTS SECONDS PAIRS HOST:PORT,… HOST:PORT,…}
  */

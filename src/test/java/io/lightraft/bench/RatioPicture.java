@@ -3,12 +3,12 @@ package io.lightraft.bench;
 import java.util.Locale;
 import java.util.Map;
 
-/** An SVG of how many times etcd's figures Lightraft's are. */
+/** Draws the ratios of Lightraft's figures to etcd's as an SVG. */
 final class RatioPicture {
 
     private RatioPicture() {}
 
-    /** A bar for each, and a line where both would be equal. */
+    /** Returns an SVG with a bar for each ratio, and a line where both systems would be equal. */
     static String of(Map<String, Double> ratios) {
         double longest = 1;
         for (double ratio : ratios.values()) {

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What the threads of a process have used so far, by their ids. Linux tells. */
+/** The CPU usage so far of each thread of a process, by thread id, as Linux reports it. */
 record ThreadTimes(Map<String, Usage> threads) {
 
-    /** @param switches from this thread to another, whoever wanted it */
+    /**
+     * @param switches the thread's context switches, voluntary or not
+     */
     record Usage(String thread, double cpuMicros, long switches) {
 
         Usage since(Usage before) {
@@ -31,7 +33,7 @@ record ThreadTimes(Map<String, Usage> threads) {
                 try {
                     threads.put(task.getFileName().toString(), used(task));
                 } catch (NoSuchFileException e) {
-                    // It has just ended.
+                    // The thread has just ended.
                 }
             }
         }
@@ -48,7 +50,7 @@ record ThreadTimes(Map<String, Usage> threads) {
         return new Usage(Files.readString(task.resolve("comm")).trim(), cpuNanos / 1000, switches);
     }
 
-    /** What was used by threads that are still there. */
+    /** Returns the usage since the earlier sample, for the threads that still exist. */
     List<Usage> since(ThreadTimes before) {
         return threads.entrySet().stream()
                 .map(thread -> before.threads.containsKey(thread.getKey())

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Sessions as with nc, each waiting for every answer. TRANSACTIONS: {@code BEGIN IMMEDIATE}, two UPDATEs, {@code COMMIT},
- * on four lines. LINES: the same on one line. PLAIN: single UPDATEs. PLAIN_BESIDE_READER and PLAIN_BESIDE_BEGUN:
- * these, while another session has a transaction open that has read, or only begun.
+ * Runs nc sessions that each wait for every answer. TRANSACTIONS sends {@code BEGIN IMMEDIATE}, two UPDATEs and {@code
+ * COMMIT} on four lines. LINES sends the same on one line. PLAIN sends single UPDATEs. PLAIN_BESIDE_READER and
+ * PLAIN_BESIDE_BEGUN do so while another session has an open transaction that has read, or only begun.
  *
- * <p>Usage: {@code TransactionBenchmark WORKLOAD SESSIONS SECONDS HOST:PORT...}; sessions are spread over the addresses.
+ * <p>Usage: {@code TransactionBenchmark WORKLOAD SESSIONS SECONDS HOST:PORT...}; sessions are spread over the
+ * addresses.
  */
 final class TransactionBenchmark {
 

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 
-/** One cluster while it is measured: starts, and warms up, for the first thing that is wanted of it. */
+/** The measurement of one cluster. The cluster is started and warmed up when the first figure is needed. */
 final class Trial implements AutoCloseable {
 
     static final int WARM_UP_SECONDS = Integer.getInteger("warmUpSeconds", 30);
@@ -17,7 +17,9 @@ final class Trial implements AutoCloseable {
     private boolean started;
     private boolean warm;
 
-    /** @param wanted parts of the names of what is measured; none for all */
+    /**
+     * @param wanted parts of the names of the measurements to run; empty for all
+     */
     Trial(MeasuredCluster cluster, int seconds, List<String> wanted, Figures figures) {
         this.cluster = cluster;
         this.seconds = seconds;
@@ -29,7 +31,7 @@ final class Trial implements AutoCloseable {
         String name = "writes/s in the first 10 s, 64 clients";
         if (isWanted(name)) {
             start();
-            // Not to measure how long Java compiles the load generator.
+            // Warm up first, so as not to measure the JIT compiling the load generator.
             cluster.load(Work.WRITES, cluster.awaitLeader(), 64, 10, 0);
             cluster.restart();
             record(Work.WRITES, name, cluster.load(Work.WRITES, cluster.awaitLeader(), 64, 0, 10));

@@ -1,6 +1,6 @@
 package io.lightraft.bench;
 
-/** What clients ask of a cluster, as it is called in the table. */
+/** The kinds of work that clients give a cluster, with their names in the table. */
 enum Work {
     WRITES("writes/s"),
     HUNDRED_ROWS("transactions/s of 100 rows"),

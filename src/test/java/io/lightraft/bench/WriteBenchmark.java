@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Writes to a cluster that runs: one INSERT with one parameter a request. Works against everything that speaks rqlite's HTTP
- * interface, so that peers are measured by the same program.
+ * Writes to a running cluster, with one INSERT and one parameter per request. It works with any server that speaks
+ * rqlite's HTTP interface, so the same program can measure competitors.
  *
  * <p>Usage: {@code WriteBenchmark CLIENTS SECONDS HOST:PORT...}; clients are spread over the addresses. The table is
- * made by the first one.
+ * created through the first address.
  */
 final class WriteBenchmark {
 

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code /admin}, over real HTTP. */
+/** Tests {@code /admin} over real HTTP. */
 class AdminTests {
 
     @TempDir
     static Path directory;
 
-    /** Of the user that the examples of the OpenAPI document make. */
+    /** The Authorization header of the user that the examples in the OpenAPI document create. */
     private static final String USER =
             "Basic " + Base64.getEncoder().encodeToString("ann:correct horse".getBytes(StandardCharsets.UTF_8));
 
@@ -166,7 +166,7 @@ class AdminTests {
         refuse(demoted, "POST", "members/" + demoted + "/demote", "", 422, "a learner already");
         succeed(leader, "POST", "leader", "{\"nodeId\":" + other + "}");
         refuse(leader, "POST", "leader", "{\"nodeId\":" + demoted + "}", 422, "no voter");
-        // The new leader looks after its learners every few ticks, and has done so when it takes this one in again.
+        // The new leader checks its learners every few ticks. Wait long enough for it to promote this one by mistake.
         cluster.http(demoted).run("INSERT INTO t(n) VALUES(NULL)");
         await().during(Duration.ofMillis(1500))
                 .atMost(LocalCluster.TIMEOUT)
@@ -314,7 +314,7 @@ class AdminTests {
         refuse(2, "POST", "members/change", "{\"add\":[" + body(3) + "," + body(3) + "]}", 400, "twice");
     }
 
-    /** What adds a node with all its addresses, or moves it there; node 3 is none of the cluster. */
+    /** Returns the request body that adds or moves a node, with all its addresses. Node 3 is not in the cluster. */
     private static String body(int node) {
         return "{\"nodeId\":%d,\"clientAddress\":\"%s\",\"rpcAddress\":\"%s\",\"httpAddress\":\"%s\"}"
                 .formatted(

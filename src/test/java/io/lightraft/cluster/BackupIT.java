@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Three processes with a continuous backup, which is all that is left of them in the end. */
+/** Runs three processes with a continuous backup. In the end only the backup is left. */
 @Tag("thorough")
 class BackupIT {
 
@@ -63,7 +63,7 @@ class BackupIT {
             long done = load.doneCount();
             await().atMost(LocalCluster.TIMEOUT).until(() -> load.doneCount() > done + 300);
             int leader = cluster.leader();
-            cluster.node(leader).kill(); // while it saves, perhaps
+            cluster.node(leader).kill(); // possibly in the middle of a save
             cluster.start(leader).awaitReady();
         }
         load.finish();
@@ -115,7 +115,7 @@ class BackupIT {
         for (int other : cluster.others(leader)) {
             cluster.node(other).kill();
         }
-        // Nobody acknowledges it, so it must never be true.
+        // No follower acknowledges this write, so it must never take effect.
         assertThat(cluster.http(leader).execute("2s", "INSERT INTO t VALUES(3)").text())
                 .contains("error");
         cluster.destroy();
@@ -132,7 +132,7 @@ class BackupIT {
         return cluster.http(cluster.leader()).get("/admin/backup").json();
     }
 
-    /** All that is applied is saved, and there is a copy. */
+    /** Waits until all applied entries are saved and the backup has a copy of the database. */
     private void awaitSaved() {
         awaitSavedBy(cluster::leader);
     }

@@ -24,12 +24,12 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 
-/** Chromium without a window, as somebody uses the console. */
+/** Drives the console in headless Chromium, as a user would. */
 final class Browser implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** Whatever the policy refuses is told to the page. */
+    /** A script that records every violation of the content security policy in the page. */
     private static final String WATCH = "addEventListener('securitypolicyviolation', event =>"
             + " (window.violations ??= []).push(event.violatedDirective + ' ' + event.blockedURI + ' ' + event.sample))";
 
@@ -41,7 +41,7 @@ final class Browser implements AutoCloseable {
         this.address = address;
     }
 
-    /** Skips the test where there is no Chromium. */
+    /** Opens a browser, or skips the test if Chromium is not installed. */
     static Browser open(int port) {
         Optional<File> browser = find("chromium", "chromium-browser", "google-chrome");
         Optional<File> chromedriver = find("chromedriver");
@@ -59,7 +59,7 @@ final class Browser implements AutoCloseable {
                 "--disable-sync",
                 "--force-device-scale-factor=1");
         if (System.getProperty("user.name").equals("root")) {
-            options.addArguments("--no-sandbox"); // it would not start
+            options.addArguments("--no-sandbox"); // or Chromium won't start as root
         }
         ChromeDriver driver = new ChromeDriver(
                 new ChromeDriverService.Builder()
@@ -90,7 +90,7 @@ final class Browser implements AutoCloseable {
         driver.get(address + path);
     }
 
-    /** The first element that there is and that can be seen. */
+    /** Waits for a visible element that matches the selector, and returns the first one. */
     WebElement see(String selector) {
         return await(selector)
                 .until(
@@ -101,7 +101,7 @@ final class Browser implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Waits until an element has such a text in it. */
+    /** Waits until an element that matches the selector contains the text. */
     void see(String selector, String text) {
         await(selector)
                 .untilAsserted(() -> assertThat(String.valueOf(driver.executeScript(
@@ -110,7 +110,7 @@ final class Browser implements AutoCloseable {
                         .contains(text));
     }
 
-    /** The pages are drawn anew while the cluster goes on, so what was found may be gone. */
+    /** Begins a wait that tolerates stale elements: the pages are redrawn while the cluster runs. */
     private static ConditionFactory await(String what) {
         return Awaitility.await(what)
                 .atMost(TIMEOUT)
@@ -124,7 +124,7 @@ final class Browser implements AutoCloseable {
                 .toList();
     }
 
-    /** Presses what has this text on it. */
+    /** Clicks the button or link with this text. */
     void press(String text) {
         await(text).until(() -> {
             WebElement found = (WebElement) driver.executeScript(
@@ -138,7 +138,7 @@ final class Browser implements AutoCloseable {
         });
     }
 
-    /** Puts a text in the place of what the editor has, and leaves the cursor at its end. */
+    /** Replaces the editor's content with the text, and leaves the cursor at its end. */
     void write(String sql) {
         see(".CodeMirror").click();
         new Actions(driver)
@@ -176,7 +176,7 @@ final class Browser implements AutoCloseable {
         return driver.executeScript("return " + script);
     }
 
-    /** Of the whole page, as high as it is. */
+    /** Saves a screenshot of the whole page, at its full height. */
     void picture(Path file) throws IOException {
         int height = ((Number) evaluate("document.documentElement.scrollHeight")).intValue();
         resize(1280, height);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 
-/** Once it has begun, a cluster knows its members from its log, and lightraft.toml may name others. */
+/** After its first start a cluster takes its members from its log, even if lightraft.toml names others. */
 @Tag("thorough")
 class ChangingMembersTests {
 
@@ -91,7 +91,7 @@ class ChangingMembersTests {
         cluster.refuse(0, "POST", "members/change", exchange.replace("[0,1]", "[0,7]"), 422, "node 7 is no member");
 
         cluster.start(3, 4);
-        // The leader is among those that go.
+        // The leader is one of the nodes to be removed.
         cluster.succeed(0, "POST", "leader", "{\"nodeId\":0}");
         cluster.refuse(
                 1, "POST", "members", cluster.body(0).replace(cluster.rpcAddress(0), "a:1"), 422, "while it leads");

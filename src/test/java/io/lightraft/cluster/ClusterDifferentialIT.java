@@ -21,15 +21,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The sequences of {@link ClusterDifferentialTests} on real processes. In the middle of every tenth one of them gets
- * SIGKILL, the leader or a follower. It comes back while the next ones are played, or, when it has lost its data, at once.
+ * Runs the sequences of {@link ClusterDifferentialTests} on real processes. In the middle of every tenth sequence, the
+ * leader or a follower gets SIGKILL. It comes back while the next sequences run, or at once if it has lost its data.
  */
 @Tag("thorough")
 class ClusterDifferentialIT {
 
     private static final int KILL_EVERY = 5;
 
-    /** So few that who was away gets a snapshot. */
+    /** The log is so short that a node that was down needs a snapshot. */
     private static final int LOG_ENTRIES = 100;
 
     @TempDir
@@ -38,7 +38,7 @@ class ClusterDifferentialIT {
     private static final List<String> KILLS = new ArrayList<>();
     private static ProcessCluster cluster;
 
-    /** Who was killed last, until it is back. */
+    /** The node that was killed last, until it is back. */
     private static int away = DifferentialSequence.NOBODY;
 
     @RegisterExtension
@@ -64,7 +64,7 @@ class ClusterDifferentialIT {
         System.out.println("killed: " + KILLS);
         try {
             cluster.startAll();
-            // Who came back after the last sequence has not been looked at yet.
+            // A node that came back after the last sequence has not been checked yet.
             HttpSql.Reply verdict = cluster.http(0).post("/admin/verify?timeout=60s");
             assertThat(verdict.json().get("equal").asBoolean())
                     .as(verdict.text())
@@ -110,7 +110,10 @@ class ClusterDifferentialIT {
         }
     }
 
-    /** To take it in again changes the members, which would end transactions. */
+    /**
+     * Deletes the killed node's data and waits until it has rejoined. Rejoining changes the membership, which would end
+     * open transactions.
+     */
     private static void loseData() throws IOException {
         KILLS.add("with its data");
         cluster.files.remove("lightraft-" + away + ".*");
@@ -123,7 +126,10 @@ class ClusterDifferentialIT {
         away = DifferentialSequence.NOBODY;
     }
 
-    /** What is under way gets its true answer; only a transaction would end with the leader. */
+    /**
+     * Kills a node during a step, which must still get the right answer. A transaction would end with the leader, so it
+     * starts after the kill.
+     */
     private static void killDuring(Oracle.Step step, DifferentialSequence sequence) throws Exception {
         CompletableFuture<Void> death = CompletableFuture.runAsync(() -> {
             try {
@@ -139,7 +145,10 @@ class ClusterDifferentialIT {
         death.join();
     }
 
-    /** An emptied node has no vote until it has caught up, and nobody else may be lost before. */
+    /**
+     * Whether all nodes are back. A node that lost its data has no vote until it has caught up, and no other node may
+     * be killed before then.
+     */
     private static boolean allAreThere() throws IOException {
         if (away == DifferentialSequence.NOBODY) {
             return true;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Generated sequences of statements mean the same to a cluster as to plain SQLite. */
+/** Generated sequences of statements give the same results on a cluster as on plain SQLite. */
 @Tag("thorough")
 class ClusterDifferentialTests {
 

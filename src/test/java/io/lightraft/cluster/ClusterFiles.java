@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.springframework.util.FileSystemUtils;
 
-/** A directory with a lightraft.toml of three nodes on free ports, and what the nodes leave in it. */
+/** A directory with a lightraft.toml for three nodes on free ports, and the files that the nodes write there. */
 public final class ClusterFiles {
 
     public static final int NODES = 3;
@@ -26,12 +26,18 @@ public final class ClusterFiles {
         this(directory, statementTimeoutMillis, "");
     }
 
-    /** @param moreLimits lines of the [limits] block */
+    /**
+     * Creates the files with extra limits.
+     *
+     * @param moreLimits extra lines for the [limits] block
+     */
     public ClusterFiles(Path directory, int statementTimeoutMillis, String moreLimits) {
         this(directory, statementTimeoutMillis, moreLimits, "");
     }
 
-    /** @param moreDriver lines of the [driver] block */
+    /**
+     * @param moreDriver extra lines for the [driver] block
+     */
     ClusterFiles(Path directory, int statementTimeoutMillis, String moreLimits, String moreDriver) {
         this.directory = directory;
         this.moreLimits = moreLimits;
@@ -40,12 +46,12 @@ public final class ClusterFiles {
         write("lightraft.toml", "test", ports);
     }
 
-    /** How many entries stay in the log for followers that lag. */
+    /** Sets how many entries stay in the log for lagging followers. */
     void logEntries(int logEntries) throws IOException {
         Files.writeString(toml(), Files.readString(toml()) + "[raft]\nlogEntries = " + logEntries + "\n");
     }
 
-    /** Has the cluster saved to a folder, at once. */
+    /** Configures a backup to a folder, with an interval of one second, and returns the folder. */
     Path backup() throws IOException {
         Path backup = Files.createDirectories(directory.resolve("backup"));
         Files.writeString(
@@ -77,7 +83,9 @@ public final class ClusterFiles {
         return directory.resolve("data/lightraft-" + node + ".sqlite");
     }
 
-    /** The same data directory and nodes, in a file of another name, for a cluster of this name on other ports. */
+    /**
+     * Writes a second configuration file with the same data directory and nodes, but this cluster name and new ports.
+     */
     Path otherToml(String file, String cluster) {
         return write(file, cluster, Ports.free(3 * NODES));
     }
@@ -101,9 +109,9 @@ public final class ClusterFiles {
     }
 
     /**
-     * Takes files and directories from nodes that are down.
+     * Deletes files and directories of nodes that are down.
      *
-     * @param glob of their names; all data of a node is {@code lightraft-N.*}
+     * @param glob matches their names; {@code lightraft-N.*} matches all data of a node
      */
     public void remove(String glob) throws IOException {
         try (DirectoryStream<Path> data = Files.newDirectoryStream(directory.resolve("data"), glob)) {
@@ -113,7 +121,9 @@ public final class ClusterFiles {
         }
     }
 
-    /** Of nodes that have stopped: the same tables with the same rows, Lightraft's own (applied index, hash) included. */
+    /**
+     * Asserts that the stopped nodes have the same tables and rows, including Lightraft's own (applied index, hash).
+     */
     void assertSameRows() throws SQLException {
         DatabaseFiles.assertSameRows(
                 IntStream.range(0, NODES).mapToObj(this::database).toList());

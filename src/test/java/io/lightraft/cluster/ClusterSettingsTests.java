@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What decides about results is one setting of the cluster, also where the files of its nodes differ. */
+/** A setting that affects results has one value for the whole cluster, even if the nodes' files differ. */
 @Tag("thorough")
 class ClusterSettingsTests {
 

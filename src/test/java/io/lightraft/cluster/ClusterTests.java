@@ -31,7 +31,7 @@ class ClusterTests {
     static Path directory;
 
     private static LocalCluster cluster;
-    /** Of this test alone. */
+    /** The name of the current test's own table. */
     private String t;
 
     @BeforeAll
@@ -206,7 +206,7 @@ class ClusterTests {
         assertThat(rpc.get("/raft/stream").status()).as("a stream is a POST").isEqualTo(405);
     }
 
-    /** On a node that knows no leader. */
+    /** Checks the read levels over nc, on a node that knows no leader. */
     private void assertLevelsOverNc(int node) throws Exception {
         Map<String, String> expected = Map.of(
                 "none", "| 1 ",

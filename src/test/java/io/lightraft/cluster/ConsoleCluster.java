@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster with a browser beside it, for the tests of a class. None of them may violate the policy of the pages. */
+/** A cluster and a browser that the tests of a class share. No test may violate the content security policy. */
 abstract class ConsoleCluster {
 
     @TempDir
@@ -43,7 +43,7 @@ abstract class ConsoleCluster {
     }
 
     static void page(String name) {
-        browser.go("/readyz"); // or only the part behind the # would change
+        browser.go("/readyz"); // forces a reload: otherwise only the part after the # would change
         browser.go("/console/#" + name);
     }
 }

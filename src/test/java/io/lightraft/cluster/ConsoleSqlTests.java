@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** The editor of the console, in a browser: what is typed, what comes back, and what can be done with it. */
+/** Tests the console's SQL editor in a browser: typing, the results, and what a user can do with them. */
 @Tag("thorough")
 class ConsoleSqlTests extends ConsoleCluster {
 
@@ -18,11 +18,11 @@ class ConsoleSqlTests extends ConsoleCluster {
     @BeforeEach
     void openTheEditor() {
         page("sql");
-        browser.see(".CodeMirror"); // which a node that is stopped can't send any more
+        browser.see(".CodeMirror"); // load the editor now: a stopped node can't serve it
     }
 
     private static void run(String sql) {
-        browser.evaluate("document.querySelector('.results')?.replaceChildren()"); // or the last answer might do
+        browser.evaluate("document.querySelector('.results')?.replaceChildren()"); // or the old answer could match
         browser.write(sql);
         browser.pressControlEnter();
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** The console, in a browser, beside a cluster whose nodes come and go. */
+/** Tests the console in a browser while nodes stop and start. */
 @Tag("thorough")
 class ConsoleTests extends ConsoleCluster {
 
@@ -144,7 +144,7 @@ class ConsoleTests extends ConsoleCluster {
 
             browser.evaluate("sessionStorage.removeItem('lightraft.sql')");
             page("sql");
-            browser.see(".CodeMirror", "SELECT * FROM"); // of a table whose name it has learned
+            browser.see(".CodeMirror", "SELECT * FROM"); // the editor still knows a table's name
         } finally {
             http.run("DROP VIEW orphan");
         }
@@ -187,7 +187,7 @@ class ConsoleTests extends ConsoleCluster {
             browser.go("/console/");
             browser.see("#name");
             browser.pressEscape();
-            browser.pressEscape(); // no browser lets a page refuse the second
+            browser.pressEscape(); // no browser lets a page block the second Escape
             browser.see("#name").sendKeys("ann");
             browser.see("#password").sendKeys("wrong");
             browser.see(".login button").click();
@@ -208,7 +208,7 @@ class ConsoleTests extends ConsoleCluster {
             browser.pressControlEnter();
             browser.see(".results", "Error");
 
-            // A new password ends the token. Whoever logs in again goes on where they were.
+            // A new password invalidates the token. After logging in again, the user is back on the same page.
             http.post(
                     "/admin/users",
                     "{\"name\":\"ann\",\"role\":\"read\",\"password\":\"new staple\"}",
@@ -242,7 +242,7 @@ class ConsoleTests extends ConsoleCluster {
         }
     }
 
-    /** {@code -Dconsole.picture=docs/console.png} puts it into the README. */
+    /** {@code -Dconsole.picture=docs/console.png} replaces the picture in the README. */
     @Test
     void makesThePictureOfTheReadme() throws Exception {
         cluster.http(0).run("CREATE TABLE IF NOT EXISTS seen_by_readers(id INTEGER)");
@@ -250,7 +250,7 @@ class ConsoleTests extends ConsoleCluster {
         int away = leader == 1 ? 2 : 1;
         WriteLoad load = new WriteLoad("seen_by_readers").with(cluster.http(0)).with(cluster.http(0));
         browser.go("/readyz");
-        browser.evaluate("sessionStorage.clear()"); // what other tests have seen
+        browser.evaluate("sessionStorage.clear()"); // forget the earlier tests
         browser.go("/");
         browser.see("h1", "3 of 3 nodes agree.");
         seconds(6);
@@ -270,7 +270,7 @@ class ConsoleTests extends ConsoleCluster {
         assertThat(Files.size(picture)).isBetween(10_000L, 200_000L);
     }
 
-    /** Of the time that the picture shows. */
+    /** Lets time pass, for the picture to show. */
     private static void seconds(int count) {
         await().pollDelay(Duration.ofSeconds(count))
                 .atMost(Duration.ofSeconds(2L * count))

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What is in the SQLite files of nodes that have stopped. */
+/** Reads the SQLite files of stopped nodes. */
 public final class DatabaseFiles {
 
     private DatabaseFiles() {}
 
-    /** The same tables with the same rows, Lightraft's own (applied index, hash) included. */
+    /** Asserts that the files have the same tables and rows, including Lightraft's own (applied index, hash). */
     public static void assertSameRows(List<Path> files) throws SQLException {
         Map<String, List<String>> first = tables(files.get(0));
         assertThat(first).containsKey("_lightraft_state");
@@ -28,7 +28,7 @@ public final class DatabaseFiles {
             Map<String, List<String>> other = tables(files.get(node));
             assertThat(other.keySet()).as("tables of node %d", node).isEqualTo(first.keySet());
             for (String table : first.keySet()) {
-                // Whole lists only in case of need: they are long.
+                // The lists are long, so AssertJ gets them only if they differ.
                 if (!other.get(table).equals(first.get(table))) {
                     assertThat(other.get(table))
                             .as("%s of node %d", table, node)
@@ -38,7 +38,7 @@ public final class DatabaseFiles {
         }
     }
 
-    /** How far each has applied the log. */
+    /** Returns the applied index of each file. */
     public static Stream<String> appliedIndexes(List<Path> files) throws SQLException {
         List<String> indexes = new ArrayList<>();
         for (Path file : files) {

@@ -25,9 +25,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Statements made from a seed, typed into the nodes of a cluster in turn and sent to them over HTTP, and given to plain
- * SQLite, which has a connection for each of these sessions: the same results and errors, in the same words, and in the
- * end the same rows in all tables.
+ * Generates statements from a seed and sends them to the nodes of a cluster in turn, over nc and HTTP. Plain SQLite
+ * runs them too, with one connection for each session. Both must give the same results and error messages, and end with
+ * the same rows in all tables.
  */
 final class DifferentialSequence implements AutoCloseable {
 
@@ -36,7 +36,7 @@ final class DifferentialSequence implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Requests have no session; in plain SQLite they are one more. */
+    /** The number of plain SQLite's extra connection for HTTP requests, which have no session. */
     private static final int REQUESTS = ClusterFiles.NODES;
 
     private final ClusterFiles files;
@@ -60,7 +60,7 @@ final class DifferentialSequence implements AutoCloseable {
         replay = "-Dseeds=" + seed;
     }
 
-    /** Makes room, and the tables to begin with. */
+    /** Clears the database and creates the initial tables. */
     void begin() throws Exception {
         HttpSql node = http[node()];
         node.run("PRAGMA user_version = 0", "PRAGMA application_id = 0");
@@ -82,7 +82,7 @@ final class DifferentialSequence implements AutoCloseable {
         return oracle.step();
     }
 
-    /** From now on that node is left alone, and no other. */
+    /** Stops using this node, and goes back to using all the others. */
     void avoid(int node) throws IOException, SQLException {
         away = node;
         NcClient typist = node == NOBODY ? null : typists[node];
@@ -123,7 +123,7 @@ final class DifferentialSequence implements AutoCloseable {
         oracle.endRequest(REQUESTS);
     }
 
-    /** Without what a request, which is no session, tells of the statements before it. */
+    /** Returns the results without the fields that depend on earlier statements, since a request has no session. */
     private static List<JsonNode> results(Oracle.Step step, String reply) {
         List<JsonNode> results = new ArrayList<>();
         for (JsonNode result : JSON.readTree(reply).get("results")) {
@@ -136,7 +136,7 @@ final class DifferentialSequence implements AutoCloseable {
         return results;
     }
 
-    /** False when the transaction that it stands in has ended before its time. */
+    /** Runs a statement over nc. Returns false if the statement failed and ended its transaction. */
     private boolean type(int node, Statement statement) throws Exception {
         NcClient typist = typists[node];
         if (typist == null) {
@@ -147,7 +147,7 @@ final class DifferentialSequence implements AutoCloseable {
             typists[node] = typist;
         }
         boolean before = typist.inTransaction;
-        // A transaction that a full sequence has ended is told so in SQLite's words, others in ours.
+        // An exhausted AUTOINCREMENT key is reported in SQLite's words if it ends a transaction, otherwise in ours.
         String answer = typist.ask(statement.sql())
                 .replaceFirst(" \\(line \\d+\\)", " (line 1)")
                 .replaceFirst("Type \\.continue before the next write.*\n", "")
@@ -164,10 +164,10 @@ final class DifferentialSequence implements AutoCloseable {
         }
         assertThat(answer).as(place).isEqualTo(TypedText.of(expected));
         if (before && !oracle.isInTransaction(node) && expected instanceof StatementResult.Failed) {
-            typist.ask("ROLLBACK"); // nothing runs before, as it was to be part of the transaction
+            typist.ask("ROLLBACK"); // until then the session refuses statements meant for the transaction
         }
         if (before && !oracle.isInTransaction(node)) {
-            typist.ask(".continue"); // as TEMP objects may have ended with it
+            typist.ask(".continue"); // TEMP objects may have gone with the transaction
         }
         assertThat(typist.inTransaction).as(place).isEqualTo(oracle.isInTransaction(node));
         return typist.inTransaction || !before || !(expected instanceof StatementResult.Failed);
@@ -191,12 +191,12 @@ final class DifferentialSequence implements AutoCloseable {
         return value;
     }
 
-    /** The files of all nodes and of plain SQLite. */
+    /** Compares the nodes' database files with plain SQLite's. */
     void compareContent() throws Exception {
         String expected = Oracle.content(plain);
         for (int node = 0; node < ClusterFiles.NODES; node++) {
             if (node != away) {
-                http[node].rows("SELECT count(*) FROM sqlite_schema"); // linearizable: it has applied everything
+                http[node].rows("SELECT count(*) FROM sqlite_schema"); // linearizable: waits until all is applied
                 assertThat(Oracle.content(files.database(node)))
                         .as("%s, the tables of node %d", replay, node)
                         .isEqualTo(expected);

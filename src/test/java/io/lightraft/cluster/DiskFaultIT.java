@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Real processes on disks that are full (a small tmpfs), and on one whose fsync fails (strace puts the error in). */
+/** Runs real processes on full disks (a small tmpfs), and on a disk whose fsync fails (strace injects the error). */
 @Tag("thorough")
 class DiskFaultIT {
 
@@ -42,7 +42,7 @@ class DiskFaultIT {
 
     @BeforeEach
     void describeCluster() {
-        // Of 96 MiB, the log takes two segments of 16 MiB at once.
+        // Of the 96 MiB, the log immediately takes two segments of 16 MiB.
         cluster = new ProcessCluster(new ClusterFiles(directory, 20_000, "", "minFreeBytes = 33_554_432\n"));
     }
 
@@ -172,7 +172,7 @@ class DiskFaultIT {
         }
         Process strace = failSyncs(cluster.node(failing));
         try {
-            // The write that meets the failure goes on with the other two, and so do those after it.
+            // The other two nodes complete the write that hits the failure, and the writes after it.
             for (int i = 0; i < 20; i++) {
                 survivor.run("INSERT INTO t DEFAULT VALUES");
             }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Nodes whose data was removed while they were down, over real disks and real HTTP. */
+/** Tests nodes whose data was deleted while they were down, with real disks and real HTTP. */
 @Tag("thorough")
 class EmptiedDiskTests {
 
@@ -198,7 +198,7 @@ class EmptiedDiskTests {
             cluster.stopFollowersFirst();
             cluster.files.remove("lightraft-1.*");
             cluster.files.remove("lightraft-2.*");
-            cluster.start(0, withOtherData(cluster)); // its disk isn't there yet, say
+            cluster.start(0, withOtherData(cluster)); // as if its disk were not mounted yet
             cluster.start(1);
             cluster.start(2);
             cluster.http(cluster.awaitLeader()).run("CREATE TABLE t(id INTEGER)", "INSERT INTO t VALUES(2)");
@@ -232,7 +232,7 @@ class EmptiedDiskTests {
                 Files.readString(cluster.files.toml()).replace("data/lightraft", "other/lightraft"));
     }
 
-    /** The nodes' lightraft.toml, as it was when there was only the first. */
+    /** Writes the lightraft.toml as it was when the cluster had only its first node. */
     private Path fileOfOne(LocalCluster cluster) throws IOException {
         String all = Files.readString(cluster.files.toml());
         int second = all.indexOf("[[nodes]]", all.indexOf("[[nodes]]") + 1);

@@ -29,8 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A statement has the result that it has in SQLite, through every port and in every form of a request: rows, the names and
- * types of their columns, counts, rowids and errors.
+ * A statement gives the same result as in SQLite, through every port and in every form of request: rows, column names
+ * and types, counts, rowids and errors.
  */
 @Tag("thorough")
 class EveryDoorTests {
@@ -97,10 +97,10 @@ class EveryDoorTests {
 
     private interface Door {
 
-        /** Asks, and compares with what SQLite says. */
+        /** Runs the statement and compares its result with SQLite's. */
         void compare(String sql, StatementResult expected, long rowid) throws IOException;
 
-        /** Leaves no transaction open, for which the next one would have to wait. */
+        /** Ends any open transaction, so that the next client does not have to wait for it. */
         default void leave() throws IOException {}
     }
 
@@ -156,7 +156,7 @@ class EveryDoorTests {
         String body = JSON.writeValueAsString(List.of(sql));
         String answer = cluster.http(node).post(path + "?blob_array", body).text();
         if (full instanceof Changed && !SqlHead.of(sql).countsRows()) {
-            assertThat(answer).doesNotContain("error", "columns"); // it tells what the write before has left
+            assertThat(answer).doesNotContain("error", "columns"); // the counts are left from the previous write
         } else {
             assertThat(answer).isEqualTo(RequestedText.of(List.of(full)));
         }
@@ -273,7 +273,7 @@ class EveryDoorTests {
                 typist.ask(begin);
             }
             if (sql.contains("'open")) {
-                return; // it would go on in the next line
+                return; // the open string would continue on the next line
             }
             assertThat(typist.ask(sql).replaceFirst(" \\(line \\d+\\)", " (line 1)"))
                     .isEqualTo(TypedText.of(expected));

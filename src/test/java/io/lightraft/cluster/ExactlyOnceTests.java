@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client that repeats what it got no answer to, against three nodes that come and go. */
+/** A client retries unanswered requests while the three nodes stop and start. */
 @Tag("thorough")
 class ExactlyOnceTests {
 
@@ -36,7 +36,7 @@ class ExactlyOnceTests {
         cluster.close();
     }
 
-    /** Goes from node to node, with a deadline so short that many outcomes stay unknown, until it is answered. */
+    /** Tries one node after another until one answers. The deadline is so short that many outcomes are unknown. */
     private static String untilAnswered(int k) {
         String[] answer = new String[1];
         int[] node = {k};

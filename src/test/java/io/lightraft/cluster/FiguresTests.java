@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code /actuator/prometheus}, with three nodes in one process. */
+/** Tests {@code /actuator/prometheus} with three nodes in one process. */
 class FiguresTests {
 
     private static final Pattern DASHBOARD_FIGURE =
@@ -43,7 +43,7 @@ class FiguresTests {
         cluster.close();
     }
 
-    /** Values by names, with their labels as they stand there. */
+    /** Returns the value of each metric, keyed by its name and labels as Prometheus gets them. */
     private static Map<String, Double> figures(int node) throws IOException {
         HttpSql.Reply reply = cluster.http(node).get("/actuator/prometheus");
         assertThat(reply.status()).as(reply.text()).isEqualTo(200);
@@ -145,7 +145,7 @@ class FiguresTests {
                 .allSatisfy(name -> assertThat(page).containsPattern("`" + name + "[`{]"));
     }
 
-    /** But for that of certificates, which this cluster has none of. */
+    /** The certificate metric is exempt, because this cluster has no certificates. */
     @Test
     void theAlarmsAreOfFiguresThatThereAre() throws IOException {
         String alarms = Files.readString(Path.of("src/main/dist/alarms.yaml"));

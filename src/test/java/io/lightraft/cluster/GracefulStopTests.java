@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is told to stop, as in an upgrade, leaves none of its HTTP clients in doubt. */
+/** When a node is told to stop, as in an upgrade, each of its HTTP clients learns the outcome of its write. */
 @Tag("thorough")
 class GracefulStopTests {
 
@@ -56,7 +56,7 @@ class GracefulStopTests {
         }
     }
 
-    /** On one connection, until the node says that it ends it. */
+    /** Writes on one connection until the node announces that it will close it. */
     private void write(Socket socket) {
         String body = "[\"INSERT INTO t VALUES(1)\"]";
         byte[] request = ("POST /db/execute HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: " + body.length()
@@ -79,7 +79,7 @@ class GracefulStopTests {
         }
     }
 
-    @SuppressWarnings("deprecation") // readLine: a head is ASCII
+    @SuppressWarnings("deprecation") // readLine is fine: HTTP headers are ASCII
     private static String reply(DataInputStream in) throws IOException {
         StringBuilder head = new StringBuilder();
         int length = 0;

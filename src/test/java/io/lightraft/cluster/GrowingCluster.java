@@ -24,12 +24,12 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Nodes in this process of which each has a lightraft.toml of its own, so that they can differ about the cluster. */
+/** Nodes in this process. Each has its own lightraft.toml, so they can disagree about the cluster. */
 final class GrowingCluster implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** Places that a node can be at: an nc, an rpc and an http port each. */
+    /** How many sets of ports there are for the nodes. Each set has an nc, an rpc and an http port. */
     private static final int PLACES = 8;
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -45,12 +45,14 @@ final class GrowingCluster implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** What a node reads when it starts: nodes 0 to {@code nodes - 1}, where they are now. */
+    /** Writes a node's configuration. It lists nodes 0 to {@code nodes - 1} at their current addresses. */
     void writeToml(int node, int nodes) {
         writeToml(node, nodes, "");
     }
 
-    /** @param moreDriver lines of the [driver] block */
+    /**
+     * @param moreDriver extra lines for the [driver] block
+     */
     void writeToml(int node, int nodes, String moreDriver) {
         StringBuilder toml = new StringBuilder("[cluster]\nname = \"growing\"\n");
         for (int each = 0; each < nodes; each++) {
@@ -80,7 +82,7 @@ final class GrowingCluster implements AutoCloseable {
         places.put(node, place);
     }
 
-    /** The body that adds a node, or moves it, with all its addresses. */
+    /** Returns the request body that adds or moves a node, with all its addresses. */
     String body(int node) {
         return "{\"nodeId\":%d,\"clientAddress\":\"127.0.0.1:%d\",\"rpcAddress\":\"127.0.0.1:%d\",\"httpAddress\":\"127.0.0.1:%d\"}"
                 .formatted(node, port(node, 0), port(node, 1), port(node, 2));
@@ -129,7 +131,7 @@ final class GrowingCluster implements AutoCloseable {
         }
     }
 
-    /** Asks again for a while on 503, as that answer tells a client to: an election may be under way. */
+    /** Makes a call that must succeed. Retries for a while on 503, as a client should: an election may be under way. */
     JsonNode succeed(int node, String method, String path, String body) {
         HttpResponse<String> reply =
                 await().atMost(TIMEOUT).until(() -> call(node, method, path, body), each -> each.statusCode() != 503);
@@ -143,7 +145,7 @@ final class GrowingCluster implements AutoCloseable {
         assertThat(JSON.readTree(reply.body()).get("detail").asString()).contains(words);
     }
 
-    /** Waits until these nodes, all that run, are ready and agree that these very nodes are the voters. */
+    /** Waits until these nodes, which are all that run, are ready and agree that exactly they are the voters. */
     void awaitVoters(Integer... nodes) {
         await().atMost(TIMEOUT).untilAsserted(() -> {
             List<JsonNode> leaders = new ArrayList<>();

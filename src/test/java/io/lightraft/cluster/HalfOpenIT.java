@@ -25,12 +25,12 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Thousands of clients that begin to encrypt and never go on with it. */
+/** Thousands of clients start a TLS handshake and never finish it. */
 @Tag("thorough")
 class HalfOpenIT {
 
     private static final int EACH_PORT = 10_000;
-    /** The head of a ClientHello of 512 bytes, and no more of it. */
+    /** The first bytes of a ClientHello of 512 bytes. */
     private static final byte[] BEGINNING = {0x16, 3, 1, 2, 0, 1};
 
     @TempDir
@@ -85,7 +85,7 @@ class HalfOpenIT {
         }
     }
 
-    /** @return false when the port takes no more */
+    /** Connects and starts a handshake. Returns false if the port accepts no more connections. */
     private boolean begin(int port) throws IOException {
         Socket socket = new Socket();
         halfOpen.add(socket);
@@ -97,7 +97,7 @@ class HalfOpenIT {
         try {
             socket.getOutputStream().write(BEGINNING);
         } catch (SocketException refused) {
-            // Which is an answer, too.
+            // Closing the connection is a valid answer too.
         }
         return true;
     }
@@ -128,7 +128,7 @@ class HalfOpenIT {
         await().atMost(LocalCluster.TIMEOUT).until(() -> load.doneCount() > before + 100);
     }
 
-    /** Whether a new session gets its first words. */
+    /** Whether a new session gets its greeting. */
     private boolean greets(int port) {
         try (Socket socket = tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
             return socket.getInputStream().read() >= 0;

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * How long writes stand still when the leader goes, as somebody sees it who writes on a follower without a pause: the
- * longest time between two acknowledged writes. {@code -Dhandover.rounds=10} for figures.
+ * Measures how long writes stall when the leader goes away. A client writes to a follower nonstop, and records the
+ * longest time between two acknowledged writes. Use {@code -Dhandover.rounds=10} to get figures.
  */
 @Tag("thorough")
 class HandoverIT {
@@ -39,7 +39,7 @@ class HandoverIT {
         void happen(int leader, int follower) throws Exception;
     }
 
-    /** Writes through a follower, and when it was last told that it is done. */
+    /** Writes through a follower, and records when the last write was acknowledged. */
     private static final class Stopwatch implements WriteLoad.Client {
 
         private final HttpSql follower;
@@ -65,7 +65,7 @@ class HandoverIT {
             lastNanos = now;
         }
 
-        /** Gives the longest pause so far and begins anew. */
+        /** Returns the longest pause so far and resets it. */
         synchronized long millis() {
             long millis = TimeUnit.NANOSECONDS.toMillis(longestNanos);
             longestNanos = 0;

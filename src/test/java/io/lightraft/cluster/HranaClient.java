@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Speaks Hrana to whichever node, on one stream. */
+/** A Hrana client with one stream, whose requests can go to any node. */
 final class HranaClient {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -25,14 +25,14 @@ final class HranaClient {
     @Nullable
     String baton;
 
-    /** Behind the path, as the last base URL has it. */
+    /** The query string of the last base URL, which is appended to the path. */
     private String query = "";
 
     HranaClient(LocalCluster cluster) {
         this.cluster = cluster;
     }
 
-    /** The results of requests that were understood. */
+    /** Sends a pipeline, which the node must accept, and returns the results. */
     JsonNode pipeline(int node, Object... requests) throws IOException {
         HttpSql.Reply reply = post(node, "/v3/pipeline", Map.of("requests", requests));
         assertThat(reply.status()).as(reply.text()).isEqualTo(200);
@@ -46,12 +46,12 @@ final class HranaClient {
         return reply.json().get("results");
     }
 
-    /** The result of one statement that succeeds, on this stream. */
+    /** Runs one statement on this stream and returns its result. The statement must succeed. */
     JsonNode run(int node, String sql, @Nullable Object... values) throws IOException {
         return result(pipeline(node, execute(sql, values)).get(0));
     }
 
-    /** With the baton of this stream. */
+    /** Posts the body with this stream's baton. */
     HttpSql.Reply post(int node, String path, Map<String, Object> body) throws IOException {
         Map<String, Object> all = new HashMap<>(body);
         all.put("baton", baton);
@@ -63,7 +63,7 @@ final class HranaClient {
         return answer.get("response").get("result");
     }
 
-    /** The code of an error. */
+    /** Returns the error code of an answer, which must be an error. */
     static String code(JsonNode answer) {
         assertThat(answer.get("type").asString()).as(answer.toString()).isEqualTo("error");
         return answer.get("error").get("code").asString();
@@ -98,13 +98,13 @@ final class HranaClient {
         return Map.of("type", "text", "value", value);
     }
 
-    /** As npm's libsql sends a statement that it has prepared outside a transaction. */
+    /** Returns the requests that npm's libsql sends for a statement that it prepared outside a transaction. */
     static Object[] preparedBefore(String sql) {
         Map<String, Object> batch = Map.of("steps", List.of(Map.of("stmt", statement(sql))));
         return new Object[] {Map.of("type", "batch", "batch", batch), GET_AUTOCOMMIT, CLOSE};
     }
 
-    /** As @libsql/client sends it: the statements between BEGIN and COMMIT, each if the one before succeeded. */
+    /** Builds a transaction as @libsql/client does: BEGIN, the statements, COMMIT, each only if the last succeeded. */
     static Map<String, Object> transaction(String begin, String... statements) {
         List<Object> steps = new ArrayList<>(List.of(Map.of("stmt", statement(begin))));
         for (String sql : statements) {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What clients of libSQL get from a cluster, on the wire. */
+/** Tests what a cluster answers to libSQL's clients, at the protocol level. */
 class HranaTests {
 
     @TempDir
@@ -42,7 +42,7 @@ class HranaTests {
 
     private static LocalCluster cluster;
     private HranaClient client;
-    /** A table of this test alone, with a row (1, 'a'). */
+    /** The name of the current test's own table, which has the row (1, 'a'). */
     private String t;
 
     @BeforeAll
@@ -279,7 +279,7 @@ class HranaTests {
                 + " SELECT json(CASE i WHEN ? THEN '{' ELSE i END) FROM c";
         JsonNode answer = client.pipeline(0, execute(sql, 9L, 9L)).get(0);
         assertThat(code(answer)).isEqualTo("SQLITE_ERROR");
-        // Too much has left by then to take it back.
+        // By then too much of the response has been sent to take it back.
         assertThatThrownBy(() -> client.pipeline(0, execute(sql, 100_000L, 100_000L)))
                 .isInstanceOf(IOException.class);
     }
@@ -377,7 +377,7 @@ class HranaTests {
     void aCommitWithAKeyTellsALostClientWhatBecameOfIt() throws Exception {
         client.run(0, "BEGIN");
         client.run(0, "INSERT INTO " + t + "(v) VALUES('kept')");
-        for (int node = 0; node < 2; node++) { // the second one is asked by a client that has lost its stream
+        for (int node = 0; node < 2; node++) { // the second node is asked by a client that has lost its stream
             String baton = node == 0 ? client.baton : null;
             assertThat(commit(node, baton, t + "-1").get("type").asString()).isEqualTo("ok");
         }

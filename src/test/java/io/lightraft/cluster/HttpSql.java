@@ -21,7 +21,7 @@ import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A client of one http port. Sends nothing twice. */
+/** A client of one http port. It never repeats a statement. */
 public final class HttpSql implements WriteLoad.Client {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -40,7 +40,9 @@ public final class HttpSql implements WriteLoad.Client {
         this("http", port, HttpClient.newBuilder());
     }
 
-    /** @param tls of a port that is encrypted */
+    /**
+     * @param tls the context for an encrypted port
+     */
     HttpSql(int port, SSLContext tls) {
         this("https", port, HttpClient.newBuilder().sslContext(tls));
     }
@@ -64,7 +66,9 @@ public final class HttpSql implements WriteLoad.Client {
                 .build());
     }
 
-    /** @param statements each SQL and its parameters */
+    /**
+     * @param statements for each statement, its SQL followed by its parameters
+     */
     Reply execute(List<List<Object>> statements, String parameters) throws IOException {
         return send(request("/db/execute?timeout=30s" + parameters)
                 .header("Content-Type", "application/json")
@@ -92,7 +96,7 @@ public final class HttpSql implements WriteLoad.Client {
                 request(path).header("Authorization", authorization).DELETE().build());
     }
 
-    /** Puts a whole database, as a file or as text, in the place of what there is. */
+    /** Replaces the database with this one, which is an SQLite file or SQL text. */
     public void load(byte[] database) throws IOException {
         Reply reply = send(request("/db/load?replace")
                 .POST(BodyPublishers.ofByteArray(database))
@@ -106,7 +110,7 @@ public final class HttpSql implements WriteLoad.Client {
                 .body();
     }
 
-    /** With an idempotency key. */
+    /** Executes the statements with an idempotency key. */
     Reply executeOnce(String key, String timeout, String... statements) throws IOException {
         return send(request("/db/execute?timeout=" + timeout)
                 .header("Content-Type", "application/json")
@@ -115,7 +119,7 @@ public final class HttpSql implements WriteLoad.Client {
                 .build());
     }
 
-    /** Runs what must succeed. */
+    /** Runs statements that must succeed. */
     public void run(String... statements) throws IOException {
         Reply reply = execute("30s", statements);
         assertThat(reply.status()).as(reply.text()).isEqualTo(200);
@@ -131,7 +135,7 @@ public final class HttpSql implements WriteLoad.Client {
                 .thenApply(HttpSql::reply);
     }
 
-    /** A linearizable read that must succeed: cells joined by {@code |}. */
+    /** Runs a linearizable read that must succeed. Returns each row with its cells joined by {@code |}. */
     public List<String> rows(String sql) throws IOException {
         Reply reply = query(sql, "");
         assertThat(reply.status()).as(reply.text()).isEqualTo(200);
@@ -176,7 +180,7 @@ public final class HttpSql implements WriteLoad.Client {
         if (!request.uri().getPath().matches("/(actuator|admin)/.*")) {
             return reply(exchange(request));
         }
-        // These come a moment after SQL, and say so.
+        // These paths come up a moment after SQL, and answer with Retry-After until then.
         return reply(await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .until(

@@ -53,7 +53,7 @@ class JdbcFailOverTests {
         }
     }
 
-    /** On a busy machine the one before may still hold its files for a moment. */
+    /** Starts a node, with retries: on a busy machine its previous run may hold the files for a moment. */
     private static void startAgain(LocalCluster cluster, int node) {
         await().atMost(LocalCluster.TIMEOUT).untilAsserted(() -> {
             cluster.stop(node);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SIGKILL of leaders while programs write through the JDBC driver. */
+/** Kills leaders with SIGKILL while programs write through the JDBC driver. */
 @Tag("thorough")
 class JdbcKillIT {
 

@@ -21,8 +21,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Programs that write through the driver while nodes come and go, and believe what it tells them. Every second write is a
- * transaction of two rows. In the end each row that was told done is there once, and none that was told not done.
+ * Programs that write through the driver while nodes stop and start, and trust what it reports. Every second write is a
+ * transaction of two rows. In the end each row reported as written must be there once, and each row reported as not
+ * written must be absent.
  */
 final class JdbcWriters implements AutoCloseable {
 
@@ -38,11 +39,13 @@ final class JdbcWriters implements AutoCloseable {
 
     private final String table;
 
-    /** @param table of their own, which is made */
+    /**
+     * @param table the name of the table to create for these writers
+     */
     JdbcWriters(String url, String table) throws SQLException {
         this.url = url;
         this.table = table;
-        new Driver(); // registered by its class
+        new Driver(); // loading the class registers the driver
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE " + table + "(id INTEGER, part INTEGER)");
@@ -55,7 +58,7 @@ final class JdbcWriters implements AutoCloseable {
         }
     }
 
-    /** One connection after the other, as a pool throws those away that have failed. */
+    /** Writes until the end, and replaces each connection that fails, as a pool does. */
     private void work() {
         while (!over) {
             try (Connection connection = DriverManager.getConnection(url)) {
@@ -92,7 +95,7 @@ final class JdbcWriters implements AutoCloseable {
         }
     }
 
-    /** Ends them, and looks at what is there. */
+    /** Stops the writers and checks the table's content. */
     void check() throws Exception {
         over = true;
         for (Future<?> writer : running) {
@@ -124,7 +127,7 @@ final class JdbcWriters implements AutoCloseable {
         }
     }
 
-    /** Whether this one was a transaction. */
+    /** Whether the write with this id was a transaction. */
     static boolean isTransaction(int id) {
         return id % 2 == 0;
     }

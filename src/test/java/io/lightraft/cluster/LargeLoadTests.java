@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A database of 200 MB goes into a cluster and out of it again, over the commands that people type. */
+/** Loads a database of 200 MB into a cluster and downloads it again, with the commands that users type. */
 @Tag("thorough")
 class LargeLoadTests {
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
-/** Three nodes in this process, each started and stopped by itself, as from a command line. */
+/** Three nodes in this process. Each is started and stopped separately, as from a command line. */
 public final class LocalCluster implements AutoCloseable {
 
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -33,7 +33,7 @@ public final class LocalCluster implements AutoCloseable {
         this.files = files;
     }
 
-    /** Starts what does not run. */
+    /** Starts the nodes that are not running. */
     public void startAll() {
         IntStream.range(0, ClusterFiles.NODES)
                 .filter(node -> !running.containsKey(node))
@@ -73,7 +73,7 @@ public final class LocalCluster implements AutoCloseable {
         return new NcClient(files.nc(node));
     }
 
-    /** Waits until all nodes that run name the same leader and are ready. */
+    /** Waits until all running nodes are ready and name the same leader. */
     public int awaitLeader() {
         await().atMost(TIMEOUT).untilAsserted(() -> {
             List<JsonNode> views = new ArrayList<>();
@@ -99,7 +99,7 @@ public final class LocalCluster implements AutoCloseable {
         });
     }
 
-    /** Followers first, so that no election adds an entry that not all hear of. */
+    /** Stops all nodes, followers first, so that no election adds an entry that only some nodes get. */
     void stopFollowersFirst() {
         awaitSameIndex();
         int leader = leader();

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** What a client does wrong is told to it, and never fills the log of a node. */
+/** A client's mistake is reported to the client, and never fills the node's log. */
 @Tag("thorough")
 class MalformedRequestsTests {
 
-    /** Headers and body of a request. */
+    /** The headers and body of each malformed request. */
     private static final List<String> MISTAKES = List.of(
             "Transfer-Encoding: chunked\r\n\r\nno number\r\n{}\r\n0\r\n\r\n",
             "Transfer-Encoding: chunked\r\n\r\n5\r\n{}\r\n0\r\n\r\n",

@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A person with nc. */
+/** Acts like a person who uses nc. */
 final class NcClient implements AutoCloseable {
 
     private static final Pattern PROMPT = Pattern.compile("lightraft=([*!]?)# \\z");
@@ -19,12 +19,12 @@ final class NcClient implements AutoCloseable {
     private final Socket socket;
     private final InputStream in;
 
-    /** Whether the last prompt said so. */
+    /** Whether the last prompt showed an open transaction. */
     boolean inTransaction;
 
     String prompt = "";
 
-    /** What the node said first. */
+    /** The text that the node sent when the session began. */
     final String greeting;
 
     NcClient(int port) throws IOException {
@@ -34,7 +34,7 @@ final class NcClient implements AutoCloseable {
         greeting = answer();
     }
 
-    /** Adds the semicolon that a statement needs. */
+    /** Types a line, with the semicolon that a statement needs, and returns the answer. */
     String ask(String line) throws IOException {
         type(line);
         return answer();
@@ -44,7 +44,7 @@ final class NcClient implements AutoCloseable {
         socket.getOutputStream().write((line + ";\n").getBytes(UTF_8));
     }
 
-    /** What comes before the next prompt. */
+    /** Reads the text up to the next prompt. */
     String answer() throws IOException {
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         int last = 0;
@@ -65,7 +65,7 @@ final class NcClient implements AutoCloseable {
         }
     }
 
-    /** All until the node ends the session. */
+    /** Reads everything until the node ends the session. */
     String rest() throws IOException {
         return new String(in.readAllBytes(), UTF_8);
     }

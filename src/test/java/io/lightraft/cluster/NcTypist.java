@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Somebody who types writes into nc, and connects again when the session has ended. */
+/** A client that types writes into nc, and reconnects when the session has ended. */
 final class NcTypist implements WriteLoad.Client {
 
     private final int port;
@@ -30,7 +30,7 @@ final class NcTypist implements WriteLoad.Client {
         }
         String answer;
         try {
-            nc.ask(".continue"); // the writes before may be missing, and nothing here relies on them
+            nc.ask(".continue"); // earlier writes may be missing, and nothing here relies on them
             answer = nc.ask("INSERT INTO " + table + " VALUES(" + id + ");");
         } catch (IOException ended) {
             close();
@@ -54,7 +54,7 @@ final class NcTypist implements WriteLoad.Client {
             try {
                 nc.close();
             } catch (IOException alreadyGone) {
-                // It is gone, as it should be.
+                // The connection is already closed, which is fine.
             }
         }
     }

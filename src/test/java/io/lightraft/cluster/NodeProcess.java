@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A node as a process of its own: {@code java -jar target/lightraft.jar --node.index=N}. */
+/** A node in its own process: {@code java -jar target/lightraft.jar --node.index=N}. */
 final class NodeProcess {
 
-    /** No node may answer from the zone of its machine. */
+    /** Each node gets a different time zone, since no answer may depend on the machine's zone. */
     private static final List<String> ZONES = List.of("Asia/Tokyo", "America/New_York", "UTC");
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
@@ -33,7 +33,7 @@ final class NodeProcess {
     private NodeProcess(ClusterFiles files, int node, Path toml) throws IOException {
         this.files = files;
         this.node = node;
-        // Of one run only: what an earlier one said is kept by its own object's file.
+        // Each run has its own output files, so the output of earlier runs is kept.
         this.output = File.createTempFile("node-" + node + "-", ".out", files.directory.toFile());
         this.errors = File.createTempFile("node-" + node + "-", ".err", files.directory.toFile());
         List<String> command = new ArrayList<>(java());
@@ -63,7 +63,7 @@ final class NodeProcess {
         return process.isAlive();
     }
 
-    /** Waits until it knows a leader and has caught up. */
+    /** Waits until the node knows a leader and has caught up. */
     void awaitReady() {
         await().atMost(START_TIMEOUT).until(() -> {
             assertThat(process.isAlive()).as("node %d runs: %s", node, said()).isTrue();
@@ -79,7 +79,7 @@ final class NodeProcess {
         }
     }
 
-    /** Waits until it takes clients, with or without a leader. */
+    /** Waits until the node accepts clients, with or without a leader. */
     void awaitStarted() {
         await().atMost(START_TIMEOUT).until(() -> {
             assertThat(process.isAlive()).as("node %d runs: %s", node, said()).isTrue();
@@ -87,13 +87,13 @@ final class NodeProcess {
         });
     }
 
-    /** SIGKILL. */
+    /** Kills the process with SIGKILL. */
     void kill() throws InterruptedException {
         process.destroyForcibly();
         assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
     }
 
-    /** SIGSTOP, SIGCONT, SIGTERM. */
+    /** Sends a signal to the process: STOP, CONT or TERM. */
     void signal(String name) throws IOException, InterruptedException {
         int done = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
                 .start()
@@ -128,10 +128,10 @@ final class NodeProcess {
         }
     }
 
-    /** The command line up to the jar. */
+    /** Returns the command line up to and including the jar. */
     static List<String> java() {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        // Small, and quick to start: several share two processors with the tests.
+        // Keep the JVM small and quick to start: several share two processors with the tests.
         return List.of(java, "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", jar());
     }
 

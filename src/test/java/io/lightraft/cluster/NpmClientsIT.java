@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that people have, unmodified, from npm; left out where there is none. */
+/** Runs real, unmodified clients from npm. Skipped if npm is not installed. */
 @Tag("thorough")
 class NpmClientsIT {
 

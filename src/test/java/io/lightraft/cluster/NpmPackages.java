@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.springframework.util.FileSystemUtils;
 
-/** Clients and tools that people have, unmodified, from npm, and the scripts that use them. */
+/** Real, unmodified clients and tools from npm, and the scripts that use them. */
 final class NpmPackages {
 
     private final Path directory;
@@ -19,12 +19,12 @@ final class NpmPackages {
     }
 
     /**
-     * Leaves the test out where there is no npm.
+     * Installs the packages, or skips the test if npm is not installed.
      *
-     * @param name of a directory of scripts, with a package.json that says what they need
+     * @param name a directory of scripts, with a package.json that lists their dependencies
      */
     static NpmPackages install(String name) throws Exception {
-        // It stays, so that npm finds there what it has installed before.
+        // The directory is kept, so that npm can reuse what it installed before.
         NpmPackages packages = new NpmPackages(Path.of("target", name));
         FileSystemUtils.copyRecursively(Path.of("src/test/resources", name), packages.directory);
         assumeThat(packages.isThere("npm")).as("npm is there").isTrue();
@@ -40,7 +40,7 @@ final class NpmPackages {
         }
     }
 
-    /** Runs a program to its end, which has to be a good one. */
+    /** Runs a program and asserts that it exits with code 0. */
     void run(Map<String, String> environment, String... command) throws Exception {
         assertThat(start(environment, command).waitFor())
                 .as("%s %s: %s", String.join(" ", command), environment, output())
@@ -56,7 +56,7 @@ final class NpmPackages {
         return builder.start();
     }
 
-    /** What the last program has said. */
+    /** Returns the output of the last program. */
     String output() throws IOException {
         return Files.readString(directory.resolve("output"));
     }

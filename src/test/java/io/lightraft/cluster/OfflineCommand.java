@@ -9,14 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A command on the data of a node that does not run, as its operator gives it; and what came of it. */
+/** Runs an operator's command on the data of a stopped node, and holds its exit code and output. */
 record OfflineCommand(int exitCode, String output, String errors) {
 
     static OfflineCommand run(ClusterFiles files, int node, String command, String... more) throws Exception {
         return run(List.of(), files, node, command, more);
     }
 
-    /** @param tracer runs it */
+    /**
+     * @param tracer the command line of a program that runs the command
+     */
     static OfflineCommand run(List<String> tracer, ClusterFiles files, int node, String command, String... more)
             throws Exception {
         List<String> words =
@@ -25,7 +27,7 @@ record OfflineCommand(int exitCode, String output, String errors) {
         return run(tracer, files, words);
     }
 
-    /** One that needs no node. */
+    /** Runs a command that needs no node. */
     static OfflineCommand run(ClusterFiles files, String... words) throws Exception {
         return run(List.of(), files, List.of(words));
     }

@@ -1,6 +1,6 @@
 package io.lightraft.cluster;
 
-/** What a client was told of its write. */
+/** The outcome of a write, as it was reported to the client. */
 enum Outcome {
     DONE,
     NOT_DONE,

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged jar has all that a node needs. {@link ProcessIT} runs whole clusters of it. */
+/** The packaged jar contains everything that a node needs. {@link ProcessIT} runs whole clusters from it. */
 class PackagedJarIT {
 
     @Test

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A write that ends every process that applies it, on three processes that are started again as by systemd. They are of a build
- * whose SQLite has a function that ends the process, as no known statement does.
+ * Tests a write that crashes every process that applies it. The three processes are restarted as systemd would do it.
+ * No known statement causes such a crash, so this build adds an SQL function that does.
  */
 @Tag("thorough")
 class PoisonEntryTests {
 
     private static final String WRITE = "INSERT INTO t VALUES(end_process())";
 
-    /** A minute on a machine that has nothing else to do. */
+    /** The test takes one minute on an idle machine. */
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir
@@ -82,7 +82,7 @@ class PoisonEntryTests {
         try {
             assertThat(first.execute("1s", WRITE).text()).contains("error");
         } catch (IOException cutOff) {
-            // By the end of the process.
+            // The crash cut the connection.
         }
         for (int node = 0; node < ClusterFiles.NODES; node++) {
             HttpSql http = new HttpSql(files.http(node));
@@ -106,7 +106,7 @@ class PoisonEntryTests {
         assertThat(first.execute("10s", WRITE).text())
                 .contains("no node could apply this write", "DELETE /admin/skip/");
         first.run("INSERT INTO t VALUES('the next one')");
-        // Two nodes have enough memory for this one, and have acknowledged it.
+        // Two nodes have enough memory for this write, and have acknowledged it.
         first.run("INSERT INTO t VALUES(ifnull(take_memory(2), 'done'))");
         HttpSql poor = new HttpSql(files.http(2));
         await().atMost(TIMEOUT)

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Ports that are free, and stay so while a node is down: below those that the system gives to outgoing connections. */
+/** Finds free ports that stay free while a node is down: they are below the range for outgoing connections. */
 public final class Ports {
 
     private static final int LOWEST = 10_000;
     private static final int MAX_PORT = 32_000;
 
-    /** Tests run in two processes at once, and a port that a node has left for a moment is not free. */
+    /** How many ports each test process has. Processes run in parallel, and must not take a stopped node's port. */
     private static final int RANGE = 2_000;
 
     private static final int FIRST =

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Three processes, and all that have been of them. */
+/** Three nodes as processes. It also keeps their earlier runs. */
 final class ProcessCluster {
 
     private static final String TORN_BATCH = "WARN  node=%d cut off a torn batch, never acknowledged: ";
@@ -29,7 +29,7 @@ final class ProcessCluster {
         this.files = files;
     }
 
-    /** Starts what does not run, and waits until all are ready. */
+    /** Starts the nodes that are not running, and waits until all are ready. */
     void startAll() throws IOException {
         for (int node = 0; node < nodes.length; node++) {
             if (nodes[node] == null || !nodes[node].isAlive()) {
@@ -63,12 +63,12 @@ final class ProcessCluster {
         return IntStream.range(0, nodes.length).filter(other -> other != node).toArray();
     }
 
-    /** The node that all others follow, waiting for it. */
+    /** Waits for a leader that all other nodes follow, and returns it. */
     int leader() {
         return leaderBesides(-1);
     }
 
-    /** The leader of the nodes besides this one. */
+    /** Waits for a leader of all nodes but the excluded one, and returns it. */
     int leaderBesides(int excluded) {
         int[] leader = new int[1];
         await().atMost(LocalCluster.TIMEOUT)
@@ -93,7 +93,7 @@ final class ProcessCluster {
         return id.isNull() ? null : id.asInt();
     }
 
-    /** SIGTERM to all, followers first, so that no election adds an entry that not all hear of. */
+    /** Sends SIGTERM to all nodes, followers first, so that no election adds an entry that only some nodes get. */
     void terminateAll() throws Exception {
         int leader = leader();
         await().atMost(LocalCluster.TIMEOUT).untilAsserted(() -> {
@@ -108,7 +108,7 @@ final class ProcessCluster {
         terminate(leader);
     }
 
-    /** SIGTERM, which must end it well and soon. */
+    /** Sends SIGTERM to a node, which must exit soon and with code 0. */
     void terminate(int node) throws Exception {
         long startNanos = System.nanoTime();
         nodes[node].signal("TERM");
@@ -120,8 +120,8 @@ final class ProcessCluster {
     }
 
     /**
-     * No run of any node has warned, failed or shown a stack trace, and each line names its node. Only a batch of the log
-     * that a kill cut off is worth a warning.
+     * Asserts that no run of any node logged a warning, an error or a stack trace, and that each line names its node.
+     * The only warning allowed is about a log batch that a kill tore.
      */
     void assertQuietLogs() {
         for (NodeProcess node : all) {
@@ -140,7 +140,7 @@ final class ProcessCluster {
         return said.toString();
     }
 
-    /** Ends all for good, also those that are frozen. */
+    /** Kills all processes, including frozen ones. */
     void destroy() throws InterruptedException {
         for (NodeProcess node : all) {
             node.kill();

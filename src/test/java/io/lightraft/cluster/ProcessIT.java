@@ -31,7 +31,7 @@ class ProcessIT {
 
     private static ProcessCluster cluster;
 
-    /** When something went wrong: what the processes said; and the next test has new ones. */
+    /** After a failure, prints the output of the processes and kills them, so that the next test gets new ones. */
     @RegisterExtension
     final AfterTestExecutionCallback afterFailure = context -> {
         if (context.getExecutionException().isPresent()) {
@@ -40,7 +40,7 @@ class ProcessIT {
         }
     };
 
-    /** Of this test alone. */
+    /** The name of the current test's own table. */
     private String t;
 
     @BeforeAll
@@ -128,7 +128,7 @@ class ProcessIT {
         for (int node : cluster.others(leader)) {
             typists.add(cluster.nc(node));
         }
-        // A leader that no longer works, but whose connections are open: the writes are on their way to it.
+        // The leader is frozen but its connections stay open, so the writes are sent to it.
         cluster.node(leader).signal("STOP");
         for (int i = 0; i < typists.size(); i++) {
             typists.get(i).type("INSERT INTO " + t + " VALUES(" + i + ");");
@@ -152,7 +152,7 @@ class ProcessIT {
             cluster.node(old).signal("STOP");
             int leader = cluster.leaderBesides(old);
             cluster.http(leader).run("INSERT INTO " + t + " VALUES(2)");
-            // Asked while it is frozen, answered as soon as it goes on: it still believes to lead.
+            // The old leader gets these reads while frozen. When it resumes, it still believes that it leads.
             nc.type("SELECT count(*) FROM " + t);
             List<CompletableFuture<HttpSql.Reply>> replies = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
@@ -192,7 +192,7 @@ class ProcessIT {
         cluster.assertQuietLogs();
     }
 
-    /** Programs and people, on every node. */
+    /** Starts an HTTP writer and an nc writer on every node. */
     private void startLoad(WriteLoad load) {
         for (int node = 0; node < 3; node++) {
             load.with(cluster.http(node)).with(new NcTypist(cluster.files.nc(node)));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Two of three processes are lost for good; the third goes on alone, by {@code recover}. */
+/** Two of three processes are lost for good. With {@code recover}, the third continues alone. */
 @Tag("thorough")
 class RecoverIT {
 
@@ -53,7 +53,7 @@ class RecoverIT {
         }
         cluster.node(lost[0]).kill();
         cluster.node(lost[1]).kill();
-        // It is in the log of the one node that is left, and nobody can know that it is nowhere else.
+        // This write is in the log of the remaining node, and nobody can know that no other node has it.
         assertThat(http.execute("1s", "INSERT INTO t VALUES(31)").text()).contains("outcome unknown");
         long lastIndex = http.raft().get("lastLogIndex").asLong();
 
@@ -81,7 +81,7 @@ class RecoverIT {
         assertThat(http.rows("SELECT count(*), max(id) FROM t")).containsExactly("31|31");
         http.run("INSERT INTO t VALUES(32)");
 
-        // With its old data a lost node is no member, and takes nothing from the recovered one nor gives it anything.
+        // A lost node with its old data is not a member. It exchanges no data with the recovered node.
         NodeProcess old = cluster.start(lost[0]);
         for (NodeProcess side : List.of(old, cluster.node(last))) {
             await().atMost(LocalCluster.TIMEOUT).until(() -> side.output().contains("data of different clusters"));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node can't be started with is told in one line, and nothing is touched. */
+/** A node that can't start says why in one line, and changes nothing. */
 @Tag("thorough")
 class RefusedStartIT {
 

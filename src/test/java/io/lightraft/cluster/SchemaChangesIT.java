@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tools that change a schema, each three times or more, while other tables refer to the one that they rebuild: no row of
- * these is lost. Left out where there is no npm.
+ * Each tool changes a schema at least three times, and rebuilds a table that other tables refer to. Those tables must
+ * lose no row. Skipped if npm is not installed.
  */
 @Tag("thorough")
 class SchemaChangesIT {
@@ -43,7 +43,7 @@ class SchemaChangesIT {
         }
     }
 
-    /** Some of the tools do away with tables that they don't know. */
+    /** Drops all tables, because some tools drop the tables that they don't know. */
     @BeforeEach
     void dropAllTables() throws Exception {
         HttpSql sql = cluster.http(0);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A setting between two queries holds for the second, through every port and in every form of a request. */
+/** A setting made between two queries applies to the second, through every port and in every form of request. */
 @Tag("thorough")
 class SettingDoorsTests {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Raft §7, on three nodes in this process: the log is shortened, and who is behind it gets a snapshot. */
+/** Tests Raft §7 on three nodes in this process: the log is compacted, and a node too far behind gets a snapshot. */
 @Tag("thorough")
 class SnapshotTests {
 
@@ -48,7 +48,7 @@ class SnapshotTests {
             int last = writer.get();
             assertThat(rebuilt.rows("SELECT count(*) FROM t")).containsExactly(Integer.toString(last));
 
-            // It goes on as a follower like any other, also over a restart.
+            // The node continues as an ordinary follower, even after a restart.
             cluster.stop(away);
             cluster.start(away);
             cluster.awaitLeader();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** What statements answer over both of a cluster's front doors, and that it is the same on every node. */
+/** Tests the answers to statements over nc and HTTP, and that every node gives the same ones. */
 class StatementsTests {
 
     private static final int MIB = 1 << 20;

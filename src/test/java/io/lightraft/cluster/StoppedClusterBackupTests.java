@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A cluster whose nodes are all told to stop has saved the last write, however long the interval is. */
+/** When all nodes are told to stop, the cluster saves its last write, however long the backup interval is. */
 @Tag("thorough")
 class StoppedClusterBackupTests {
 
@@ -53,7 +53,7 @@ class StoppedClusterBackupTests {
         cluster.close();
     }
 
-    /** A new leader saves at once, and then after the interval. */
+    /** Waits for the save that a new leader makes at once. The next save comes only after the interval. */
     private void awaitFirstSave(int leader) {
         await().atMost(LocalCluster.TIMEOUT).until(() -> {
             JsonNode status = cluster.http(leader).get("/admin/backup").json();

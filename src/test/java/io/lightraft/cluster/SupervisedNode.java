@@ -12,7 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A node whose process is started again two seconds after it has ended by itself, as {@code lightraft@.service} has it. */
+/** A node whose process is restarted two seconds after it exits by itself, as {@code lightraft@.service} does. */
 final class SupervisedNode {
 
     private static final long RESTART_SECONDS = 2;
@@ -24,7 +24,9 @@ final class SupervisedNode {
     private volatile Process process;
     private final AtomicInteger starts = new AtomicInteger();
 
-    /** @param classes come before the project's own on the class path */
+    /**
+     * @param classes a directory that comes before the project's classes on the class path
+     */
     SupervisedNode(ClusterFiles files, int node, Path classes, String... options) {
         output = files.directory.resolve("node-" + node + ".log").toFile();
         command = new ArrayList<>(List.of(
@@ -44,7 +46,7 @@ final class SupervisedNode {
         supervisor.start();
     }
 
-    /** The tests' classes bring another configuration of the log. */
+    /** Returns the class path without the test classes, which bring a different logging configuration. */
     private static String withoutTests() {
         return String.join(
                 File.pathSeparator,
@@ -92,7 +94,7 @@ final class SupervisedNode {
         }
     }
 
-    /** Ends it well, for its files to be compared. */
+    /** Stops the node cleanly, so that its files can be compared. */
     void close() throws InterruptedException {
         stopped.countDown();
         process.destroy();

@@ -21,7 +21,7 @@ final class Teller implements Supplier<Integer> {
         this.endNanos = endNanos;
     }
 
-    /** Gives how many transfers were acknowledged. */
+    /** Makes transfers until the time is up, and returns how many were acknowledged. */
     @Override
     public Integer get() {
         int done = 0;
@@ -31,7 +31,7 @@ final class Teller implements Supplier<Integer> {
                     done += transfer(nc) ? 1 : 0;
                 }
             } catch (IOException e) {
-                Thread.onSpinWait(); // the node is down; another session will come up with it
+                Thread.onSpinWait(); // the node is down; try a new session until it is back
             }
         }
         return done;
@@ -39,7 +39,7 @@ final class Teller implements Supplier<Integer> {
 
     private boolean transfer(NcClient nc) throws IOException {
         int amount = random.nextInt(10);
-        nc.ask(".continue"); // the transfer before may have failed
+        nc.ask(".continue"); // the previous transfer may have failed
         nc.ask(random.nextBoolean() ? "BEGIN" : "BEGIN IMMEDIATE");
         if (random.nextBoolean()) {
             nc.ask("SELECT v FROM " + table);

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * SIGKILL of the leader, of the session's node and of the client, and a leader that is frozen: after BEGIN, after a
- * read, after a write and during COMMIT.
+ * Kills the leader, the session's node or the client with SIGKILL, or freezes the leader. This happens after BEGIN,
+ * after a read, after a write and during COMMIT.
  */
 @Tag("thorough")
 class TransactionKillIT {
@@ -37,7 +37,7 @@ class TransactionKillIT {
     private String t;
     private int leader;
     private int follower;
-    /** The node that is neither. */
+    /** The node that is neither the leader nor the sessions' follower. */
     private int other;
 
     private NcClient begun;
@@ -55,7 +55,7 @@ class TransactionKillIT {
         cluster.destroy();
     }
 
-    /** Three sessions of the same follower, each one step further. */
+    /** Opens three sessions on the same follower: one has only begun, one has read, and one has written. */
     @BeforeEach
     void beginTransactions(TestInfo test) throws Exception {
         t = test.getTestMethod().orElseThrow().getName();
@@ -96,7 +96,7 @@ class TransactionKillIT {
         return cluster.http(other).rows("SELECT DISTINCT id || ' ' || count(*) FROM " + t + " GROUP BY id ORDER BY id");
     }
 
-    /** What has begun at the leader is gone, and says so; what hasn't goes to the next one. */
+    /** Asserts that transactions that reached the old leader report their loss, and the other uses the new leader. */
     private void assertTold() throws IOException {
         assertThat(begun.ask(insert(10))).isEqualTo("2 rows affected\n");
         for (NcClient gone : List.of(reading, writing)) {
@@ -148,7 +148,7 @@ class TransactionKillIT {
         for (NcClient client : List.of(begun, reading, writing)) {
             assertThatThrownBy(() -> client.ask("COMMIT")).isInstanceOf(IOException.class);
         }
-        try (NcClient next = sessionOf(other, insert(20))) { // the leader sees that the node can't be reached
+        try (NcClient next = sessionOf(other, insert(20))) { // the leader sees that the node is unreachable
             assertThat(rows()).containsExactly("20 2");
             next.ask("BEGIN");
         }
@@ -158,7 +158,7 @@ class TransactionKillIT {
     void theSessionsNodeDiesDuringCommit() throws Exception {
         writing.type("COMMIT");
         cluster.node(follower).kill();
-        try (NcClient next = sessionOf(other, insert(20))) { // behind all that was to come
+        try (NcClient next = sessionOf(other, insert(20))) { // runs after anything still in flight
             assertThat(rows()).isIn(List.of("20 2"), List.of("1 2", "20 2"));
             next.ask("BEGIN");
         }
@@ -171,12 +171,12 @@ class TransactionKillIT {
         for (int steps = 1; steps <= typed.size(); steps++) {
             boolean committing = steps == typed.size();
             killAfter(String.join(";\n", typed.subList(0, steps)) + ";\n", committing ? steps : steps + 1);
-            cluster.http(leader).run("DELETE FROM " + t + " WHERE id = 99"); // it gets its turn
+            cluster.http(leader).run("DELETE FROM " + t + " WHERE id = 99"); // gets the write lock
             assertThat(rows()).isIn(committing ? List.of(List.of(), List.of("5 2")) : List.of(List.of()));
         }
     }
 
-    /** A process types it, and dies when it has seen so many prompts. */
+    /** Has a client process type the lines, and kills it once it has seen this many prompts. */
     private void killAfter(String lines, int prompts) throws Exception {
         String connect = "exec 3<>/dev/tcp/127.0.0.1/" + cluster.files.nc(follower);
         Process person =

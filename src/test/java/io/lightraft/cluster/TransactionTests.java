@@ -44,7 +44,7 @@ class TransactionTests {
                         + "transactionMs = 9000\n"));
     }
 
-    /** Two sessions, on the two followers. */
+    /** Creates the test's table, and opens a session on each of the two followers. */
     @BeforeEach
     void makeTable(TestInfo test) throws Exception {
         t = test.getTestMethod().orElseThrow().getName();
@@ -79,7 +79,7 @@ class TransactionTests {
         return cells(client.ask("SELECT v FROM " + t + " ORDER BY id"));
     }
 
-    /** The cells of a table of one column. */
+    /** Returns the cells of a one-column table, joined by commas. */
     private static String cells(String table) {
         return String.join(
                 ",",

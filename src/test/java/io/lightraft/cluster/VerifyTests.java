@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The file of one node is changed by hand: that is found, and the node mends itself with a copy of the leader's. */
+/** One node's file is changed by hand. The cluster detects it, and the node heals with a copy of the leader's file. */
 @Tag("thorough")
 class VerifyTests {
 
@@ -61,7 +61,9 @@ class VerifyTests {
         Files.write(file, bytes);
     }
 
-    /** Waits for the node to call itself sound again; what it was meanwhile is checked where it is put into quarantine. */
+    /**
+     * Waits until the node reports that it is healthy again. Its state before that is checked when it is quarantined.
+     */
     private static void awaitHealed(int node) {
         await().atMost(LocalCluster.TIMEOUT).untilAsserted(() -> {
             HttpSql.Reply health = cluster.http(node).get("/actuator/health/divergence");
@@ -72,7 +74,7 @@ class VerifyTests {
                 .satisfies(note -> await().until(() -> Files.notExists(note)));
     }
 
-    /** Asks until an answer names the node, and no other, as one that differs. */
+    /** Asserts that a verification finds only the victim to differ, and waits until the victim's health shows it. */
     private static void awaitFound(int by, int victim) throws Exception {
         JsonNode found = verify(by);
         assertThat(found.get("equal").asBoolean()).as(found.toString()).isFalse();
@@ -123,7 +125,7 @@ class VerifyTests {
         await().untilAsserted(() -> assertThat(
                         cluster.http(leader).get("/actuator/health/divergence").text())
                 .doesNotContain("alarm"));
-        // What they hold is on their disks, too, and goes on from there.
+        // The same content is on the nodes' disks, and survives a restart.
         cluster.stopFollowersFirst();
         cluster.files.assertSameRows();
         cluster.startAll();
@@ -179,7 +181,7 @@ class VerifyTests {
         awaitHealed(victim);
         cluster.awaitLeader();
         assertThat(verify(victim).get("equal").asBoolean()).isTrue();
-        // It rests before it would be healed again, unless it starts anew; it may be the other test's victim.
+        // A node pauses between two healings unless it restarts, and this one may be the other test's victim too.
         cluster.stop(victim);
         cluster.start(victim);
         cluster.awaitLeader();

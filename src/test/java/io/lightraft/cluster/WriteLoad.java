@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients that write, each a number that is never written again, and remember what they were told. The
- * table has no key, so that a write that was done twice shows.
+ * Clients that write unique numbers and record each reported outcome. The table has no key, so a write that was done
+ * twice shows up.
  */
 final class WriteLoad implements AutoCloseable {
 
-    /** Writes a row, once, and says what became of it. */
+    /** Sends one write, without retries, and returns its outcome. */
     interface Client extends AutoCloseable {
         Outcome insert(String table, long id);
 
@@ -51,7 +51,7 @@ final class WriteLoad implements AutoCloseable {
         return doneCount.get();
     }
 
-    /** Waits until each has its last answer. */
+    /** Stops the clients and waits until each has its last answer. */
     void finish() throws InterruptedException {
         stopping = true;
         for (Thread thread : threads) {
@@ -62,8 +62,8 @@ final class WriteLoad implements AutoCloseable {
     }
 
     /**
-     * What was acknowledged is there once, what was refused is not, what is unknown is there at most once, and nothing
-     * else.
+     * Asserts that the table has each acknowledged write once, no refused write, each write with an unknown outcome at
+     * most once, and nothing else.
      *
      * @param ids the table's content
      */

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lightraft as a process of its own: what it writes where, and how it ends. */
+/** Runs Lightraft as its own process, and tests what it writes where and how it exits. */
 @Tag("thorough")
 class LightraftProcessTests {
 
@@ -108,7 +108,7 @@ class LightraftProcessTests {
         assertThat(errors()).isEmpty();
     }
 
-    /** A supervisor kills after ten seconds. */
+    /** A supervisor kills the process after ten seconds. */
     @Test
     void aStopTakesLessThanTenSecondsWhateverRuns() throws Exception {
         String forEver = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n";
@@ -181,7 +181,7 @@ class LightraftProcessTests {
         }
     }
 
-    /** As after an installation of Debian. */
+    /** A fresh Debian installation maps the machine's name to a loopback address. */
     @Test
     void aMachineWhoseOwnNameIsLoopbackIsOneLine() throws Exception {
         Files.writeString(directory.resolve("hosts"), "127.0.1.1 db0.example\n192.0.2.1 db1.example\n");
@@ -264,7 +264,7 @@ class LightraftProcessTests {
         assertThat(mount.waitFor()).isZero();
     }
 
-    /** As in containers and cron, where nobody sets one. */
+    /** Containers and cron jobs run without a locale. */
     @Test
     @EnabledOnOs(OS.LINUX)
     void aNameThatTheLocaleDoesNotKnowIsOneLine() throws Exception {
@@ -324,7 +324,7 @@ class LightraftProcessTests {
         return process;
     }
 
-    /** Without the tests' classes, whose logging is another. */
+    /** Returns the class path without the test classes, which bring a different logging configuration. */
     private static String classPath() {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.endsWith("test-classes") && !entry.endsWith("test-classes/"))

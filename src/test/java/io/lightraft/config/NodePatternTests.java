@@ -29,7 +29,7 @@ class NodePatternTests {
         assertThat(config.httpHosts()).contains("db-0.db", "db-2.db");
     }
 
-    /** A table in TOML, as there is only one. */
+    /** There is only one such block, so it may be a plain TOML table. */
     @Test
     void itsBracketsMayBeSingle() {
         assertThat(parse("[nodes]\ncount = 3\n" + HOST + PORTS))

@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real process that makes a snapshot and installs it (as {@code recover} does) is killed before each of its system
- * calls that make something durable or give it a name: state, log and membership are the old ones or the new ones.
+ * A real process makes a snapshot and installs it, as {@code recover} does. It is killed before each system call that
+ * syncs, renames or deletes a file. State, log and membership must then be all old or all new.
  */
 @Tag("thorough")
 class RecoverCrashTests {
@@ -77,7 +77,7 @@ class RecoverCrashTests {
             leaveData();
             String killed = run("-e", "inject=" + step.call() + ":signal=SIGKILL:when=" + step.number());
             assertThat(killed).as("step %s", step).contains("killed by SIGKILL");
-            // What a start does first, and the same command given again.
+            // Do what a node does first at its start, and run the same command again.
             String told = told();
             String outcome = told.contains("only voter already") ? "new" : "old";
             outcomes.add(outcome);
@@ -130,7 +130,7 @@ class RecoverCrashTests {
     /** The n-th call of its kind in the thread that makes and installs the snapshot. */
     private record Step(String call, int number) {}
 
-    /** From the moment on when the snapshot is whole: those that matter, or all of them with -Dcrash.steps=all. */
+    /** Returns the important steps after the snapshot is complete, or all of them with -Dcrash.steps=all. */
     private List<Step> stepsOfARecovery() throws Exception {
         String trace = run();
         assertThat(told()).contains("only voter already");

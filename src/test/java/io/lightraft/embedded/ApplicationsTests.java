@@ -20,7 +20,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Which DataSource an application gets, and what becomes of its own. */
+/** Tests which DataSource an application gets, and what happens to one that it defines itself. */
 @Timeout(60)
 class ApplicationsTests {
 
@@ -105,7 +105,7 @@ class ApplicationsTests {
         application
                 .withPropertyValues("spring.datasource.url=jdbc:sqlite::memory:")
                 .run(context ->
-                        assertThat(context).doesNotHaveBean(DataSource.class)); // which is Spring Boot's to make
+                        assertThat(context).doesNotHaveBean(DataSource.class)); // creating it is left to Spring Boot
     }
 
     @Test

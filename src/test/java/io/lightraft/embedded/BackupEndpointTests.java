@@ -18,7 +18,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The database of an application, downloaded from its actuator. */
+/** Downloads an application's database from its actuator. */
 class BackupEndpointTests {
 
     @Configuration(proxyBeanMethods = false)
@@ -26,7 +26,7 @@ class BackupEndpointTests {
     @Import({LightraftAutoConfiguration.class, LightraftActuatorAutoConfiguration.class})
     static class Application {}
 
-    /** As {@code curl -C -} asks for it: the rest would be that of another backup. */
+    /** {@code curl -C -} resumes a download, but the rest would come from a different backup. */
     @Test
     void aDownloadThatIsResumedBeginsAnew(@TempDir Path directory) throws Exception {
         try (ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class)

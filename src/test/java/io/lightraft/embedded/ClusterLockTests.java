@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
-/** Who may change the schema, among instances that share short texts. */
+/** Tests the schema lock among instances that share a registry. */
 class ClusterLockTests {
 
     private final Map<String, String> registry = new ConcurrentHashMap<>();
@@ -26,7 +26,7 @@ class ClusterLockTests {
                 10);
     }
 
-    /** Node 2 was killed while it held it, and never comes back. */
+    /** Node 2 was killed while it held the lock, and never comes back. */
     @Test
     void oneThatHasDiedIsWaitedForOnce() {
         registry.put("turn/2", "1 3");

@@ -26,7 +26,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A node in a program of one's own, without Spring Boot, and the driver's way to it. */
+/** Tests a node embedded in a plain program, without Spring Boot, and the driver's connection to it. */
 @Timeout(60)
 class EmbeddedNodeTests {
 
@@ -71,7 +71,7 @@ class EmbeddedNodeTests {
     void nothingRunsForAConnectionThatIsClosed() throws Exception {
         try (Connection connection = node.dataSource().getConnection()) {
             connection.createStatement().executeQuery(MANY).next();
-            connection.createStatement().executeQuery("SELECT 1"); // on a stream of its own
+            connection.createStatement().executeQuery("SELECT 1"); // on a second stream
         }
         await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().values())
                 .noneMatch(stack -> Arrays.toString(stack).contains("LocalReply")));
@@ -117,7 +117,7 @@ class EmbeddedNodeTests {
         }
     }
 
-    /** An application that is deployed anew in the same process would keep the classes of the one before. */
+    /** A leftover thread would keep the old classes alive when an application is redeployed in the same process. */
     @Test
     void aStoppedNodeLeavesNoThread() {
         node.stop();

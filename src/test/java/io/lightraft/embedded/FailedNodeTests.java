@@ -21,7 +21,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.FileSystemUtils;
 
-/** A node that can't go on, here because somebody has deleted its data, and the application that it is in. */
+/** Tests what happens to an application when its node fails, here because the node's data was deleted. */
 @Timeout(120)
 class FailedNodeTests {
 

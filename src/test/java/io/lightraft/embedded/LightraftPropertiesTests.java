@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What stands in an application's properties, and what is said about mistakes in them. */
+/** Tests an application's properties, and the messages about mistakes in them. */
 class LightraftPropertiesTests {
 
     private static EmbeddedCluster cluster(Map<String, String> properties) {

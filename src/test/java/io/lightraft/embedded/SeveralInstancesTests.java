@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Three instances of an application, in one process here. */
+/** Runs three instances of an application in one process. */
 @Tag("thorough")
 @Timeout(180)
 class SeveralInstancesTests {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** What keeps a node from starting is told in a sentence with the property to change, and leaves nothing running. */
+/** A failed start is reported in one sentence that names the property to change, and leaves nothing running. */
 @Timeout(60)
 class StartFailureTests {
 

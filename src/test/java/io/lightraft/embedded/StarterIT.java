@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application of somebody else's that has the starter as its dependency, and no properties. */
+/** Builds a user's application that depends on the starter and sets no properties. */
 @Tag("thorough")
 class StarterIT {
 
@@ -58,7 +58,7 @@ class StarterIT {
     @TempDir
     Path project;
 
-    /** It has no web server, so that it ends by itself: nothing of the node may keep its process alive. */
+    /** The application has no web server, so it exits by itself. The node must not keep the process alive. */
     @Test
     void theDependencyAloneIsADatabaseThatKeepsItsDataAndLetsTheProcessEnd() throws Exception {
         OtherProject shop = new OtherProject(project);

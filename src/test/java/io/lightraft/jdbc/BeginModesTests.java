@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Which transactions wait for the write lock when they begin. */
+/** Tests which transactions wait for the write lock when they begin. */
 class BeginModesTests {
 
     private static final String READ = "SELECT amount FROM account WHERE id = ?";
@@ -26,7 +26,7 @@ class BeginModesTests {
         assertThat(modes.writesSoon(READ)).isFalse();
     }
 
-    /** Whatever it begins with, nobody waits for what can't be learned any more. */
+    /** An ended transaction can't show any more whether its kind writes, whatever its first statement was. */
     @Test
     @Timeout(30)
     void nobodyWaitsForOneThatIsOver() {
@@ -38,11 +38,11 @@ class BeginModesTests {
             assertThat(modes.writesSoon(first)).isFalse();
         }
         assertThat(modes.writesSoon("SELECT 1")).isFalse();
-        modes.forget("SELECT 1"); // it didn't begin
+        modes.forget("SELECT 1"); // the transaction never began
         assertThat(modes.writesSoon("SELECT 1")).isFalse();
     }
 
-    /** As ten requests do that come at once to an application which has just started. */
+    /** This happens when ten requests arrive at once at an application that has just started. */
     @Test
     void thoseThatBeginTogetherWithTheFirstOfAKindFollowItsExample() {
         assertThat(modes.writesSoon(READ)).isFalse();

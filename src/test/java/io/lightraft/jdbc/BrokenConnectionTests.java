@@ -21,14 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of a program's work when a node has done a request, and the connection breaks before its answer comes. */
+/** Tests what happens when a node has executed a request and the connection breaks before the answer arrives. */
 class BrokenConnectionTests {
 
     private interface Request {
         void send(Connection connection, Statement statement) throws SQLException;
     }
 
-    /** All that a program may ask for within a transaction, by words of the request. */
+    /** Every kind of call that a program can make in a transaction, keyed by a text that occurs in its request. */
     private static final Map<String, Request> REQUESTS = Map.of(
             "VALUES(3)", (connection, statement) -> statement.execute("INSERT INTO t VALUES(3)"),
             "VALUES(4)",
@@ -57,7 +57,7 @@ class BrokenConnectionTests {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        // A transaction whose client has lost it holds the write lock until it counts as idle.
+        // A transaction that its client has lost holds the write lock until it counts as idle.
         node = new OneNode(directory, "", "[limits]\ntransactionIdleContendedMs = 200");
     }
 
@@ -160,7 +160,7 @@ class BrokenConnectionTests {
         assertThat(rows()).isEqualTo(2);
     }
 
-    /** Though the last try sent nothing: the first one did. */
+    /** The last attempt sent nothing, but the first one did. */
     @Test
     void aWriteWithAKeyIsUnknownWhenNobodyIsLeftToAsk() throws Exception {
         connection.close();

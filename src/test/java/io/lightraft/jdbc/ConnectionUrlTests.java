@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
-/** The values of the driver's properties. */
+/** Tests the values of the driver's properties. */
 class ConnectionUrlTests {
 
     private static ConnectionUrl url(Property property, String value) throws SQLException {
@@ -31,7 +31,7 @@ class ConnectionUrlTests {
         assertThat(url(Property.PASSWORD, "Secret").get(Property.PASSWORD)).isEqualTo("Secret");
     }
 
-    /** The driver can't use the server's class, so this holds the two grammars equal. */
+    /** The driver can't use the server's class, so this test keeps the two grammars equal. */
     @Test
     void timeoutsTakeTheDurationsThatTheServerTakes() throws SQLException {
         List<String> units = List.of(

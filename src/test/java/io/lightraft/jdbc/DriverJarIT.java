@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A project of somebody else's that has the driver as its dependency, and nothing but its URL. */
+/** Builds a user's project that depends on the driver and knows only its URL. */
 @Tag("thorough")
 class DriverJarIT {
 

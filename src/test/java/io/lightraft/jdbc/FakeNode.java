@@ -15,12 +15,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A node that hangs up in the middle of its answers, which a real one does only when it dies at that moment. */
+/** A node that hangs up in the middle of its answers. A real node does that only if it dies at that moment. */
 final class FakeNode implements AutoCloseable {
 
     private static final Pattern LENGTH = Pattern.compile("Content-Length: (\\d+)");
 
-    /** As a real one gives it for a statement without rows, in the only step or behind BEGIN. */
+    /** A real node's answer to a statement without rows, whether it is the only step or follows BEGIN. */
     private static final String ANSWER = "{\"baton\":\"0.x\",\"base_url\":null}\n"
             + "{\"type\":\"step_begin\",\"step\":0,\"cols\":[]}\n"
             + "{\"type\":\"step_end\",\"affected_row_count\":1,\"last_insert_rowid\":null}\n"
@@ -29,16 +29,16 @@ final class FakeNode implements AutoCloseable {
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
 
-    /** The bodies of all that had statements. */
+    /** The bodies of all requests that contained statements. */
     final List<String> requests = new CopyOnWriteArrayList<>();
 
-    /** How many of them to answer by half from now on. */
+    /** How many of the next requests get only half an answer. */
     final AtomicInteger halfAnswers = new AtomicInteger();
 
-    /** Where half an answer ends: behind the beginning of its second step. */
+    /** Where half an answer ends: after the beginning of its second step. */
     volatile int half = ANSWER.length() / 2;
 
-    /** Whether it reads no statements, as a machine that hangs, and whose memory for what comes in is full. */
+    /** Whether the node stops reading statements, like a hung machine whose receive buffer is full. */
     volatile boolean deaf;
 
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -57,7 +57,7 @@ final class FakeNode implements AutoCloseable {
         while (!server.isClosed()) {
             try (Socket socket = server.accept()) {
                 while (answer(socket.getInputStream(), socket.getOutputStream())) {
-                    // the next one
+                    // answer the next request
                 }
             } catch (IOException e) {
                 // the client hung up, or the test is over
@@ -65,7 +65,7 @@ final class FakeNode implements AutoCloseable {
         }
     }
 
-    /** One connection at a time, which is what the driver has. */
+    /** Answers one request. The node serves one connection at a time, since the driver has only one. */
     private boolean answer(InputStream in, OutputStream out) throws IOException {
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a program gets from a connection. */
+/** Tests how a connection behaves for a program. */
 class JdbcTests {
 
     @TempDir
@@ -42,7 +42,9 @@ class JdbcTests {
 
     /** How the tests get a connection. */
     interface Way {
-        /** @param properties as behind the URL */
+        /**
+         * @param properties the properties as they are appended to the URL
+         */
         Connection connect(String properties) throws SQLException;
     }
 
@@ -89,7 +91,7 @@ class JdbcTests {
         return String.join(" ", rows);
     }
 
-    /** As others see them. */
+    /** Returns the rows as other connections see them. */
     private static String committed() throws SQLException {
         try (Connection other = connect("")) {
             return rows(other, "SELECT v FROM t ORDER BY id");
@@ -327,7 +329,7 @@ class JdbcTests {
                 .isEqualTo(2);
     }
 
-    /** That of the row before would be taken for it. */
+    /** The key of the previously inserted row could be returned by mistake. */
     @Test
     void whatInsertsNothingHasNoKey() throws Exception {
         insert("a");
@@ -337,7 +339,7 @@ class JdbcTests {
         assertThat(statement.getGeneratedKeys().next()).isFalse();
     }
 
-    /** As PostgreSQL's driver has it, and xerial's for execute(). */
+    /** PostgreSQL's driver behaves this way, and so does xerial's for execute(). */
     @Test
     void anInsertThatReturnsSomethingHasAKeyAsWell() throws Exception {
         String insert = "INSERT INTO t(v) VALUES('%s') RETURNING v";
@@ -431,14 +433,14 @@ class JdbcTests {
             }
         });
         while (!failure.isDone()) {
-            statement.cancel(); // does nothing before it runs
+            statement.cancel(); // does nothing until the statement runs
             Thread.onSpinWait();
         }
         assertThat(failure.get()).isInstanceOf(SQLTimeoutException.class);
         assertThat(rows(connection, "SELECT 1")).isEqualTo("1");
     }
 
-    /** It stands behind row 150,000, and the other statement needs the stream on which the rows come. */
+    /** The failure comes after row 150,000, and the other statement needs the stream that carries the rows. */
     @Test
     void aQueriesFailureComesOutOfItAndNotOfAnotherStatement() throws Exception {
         connection.setReadOnly(true);
@@ -450,7 +452,7 @@ class JdbcTests {
         assertThat(rows(connection, "SELECT 1")).isEqualTo("1");
         assertThatThrownBy(() -> {
                     while (result.next()) {
-                        // to its end
+                        // read to the end
                     }
                 })
                 .hasMessageContaining("overflow");
@@ -466,19 +468,19 @@ class JdbcTests {
                 statement.executeQuery(
                         "WITH RECURSIVE c(x) AS (VALUES(1) UNION ALL SELECT x + 1 FROM c) SELECT max(x) FROM c");
             } catch (SQLException e) {
-                // as it should
+                // expected
             }
         });
         query.start();
         while (!Arrays.toString(query.getStackTrace()).contains("jdbc.hrana.")) {
-            Thread.onSpinWait(); // until it is on its way
+            Thread.onSpinWait(); // until the request is under way
         }
         connection.abort(Runnable::run);
         query.join();
         assertThat(connection.isClosed()).isTrue();
     }
 
-    /** Such a statement is not the first request of its call: the settings are sent before it. */
+    /** Such a statement is not the first request of its call, because the settings are sent before it. */
     @Test
     @Timeout(60)
     void theFirstStatementOnAStreamWithSettingsCanBeCancelledAndAborted() throws Exception {
@@ -503,7 +505,7 @@ class JdbcTests {
         }
     }
 
-    /** As a pool does when it closes. Its node would keep the write lock for a while. */
+    /** A pool aborts its connections when it closes. The node could keep the write lock for a while. */
     @Test
     void nobodyWaitsForTheTransactionOfAnAbortedConnection() throws Exception {
         connection.setAutoCommit(false);
@@ -517,7 +519,7 @@ class JdbcTests {
         assertThat(committed()).isEqualTo("b");
     }
 
-    /** As tools do that show the tables beside what people type. */
+    /** Tools do this when they list the tables next to an SQL editor. */
     @Test
     void oneThreadMayAskForTablesWhileAnotherCommits() throws Exception {
         connection.setAutoCommit(false);

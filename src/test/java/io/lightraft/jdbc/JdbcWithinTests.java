@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same where the node is in the program's own process. */
+/** Runs {@link JdbcTests} with the node embedded in the program's own process. */
 @Tag("thorough")
 class JdbcWithinTests extends JdbcTests {
 

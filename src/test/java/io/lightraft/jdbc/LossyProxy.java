@@ -9,27 +9,27 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** Stands between the driver and a node, and loses the answer to one request, which the node has done. */
+/** A proxy between the driver and a node. It drops the answer to one request that the node has executed. */
 final class LossyProxy implements Closeable {
 
-    /** Of a gateway whose node went away with the answer. */
+    /** The response of a gateway whose node went away before answering. */
     static final String BAD_GATEWAY =
             "HTTP/1.1 502 Bad Gateway\r\nContent-Type: text/html\r\nContent-Length: 11\r\n\r\nBad Gateway";
 
-    /** As gateways for APIs say it, Kong and Amazon's among them. */
+    /** The timeout response of API gateways such as Kong and Amazon's. */
     static final String GATEWAY_TIMEOUT = "HTTP/1.1 504 Gateway Timeout\r\nContent-Type: application/json\r\n"
             + "Content-Length: 49\r\n\r\n{\"message\":\"The upstream server is timing out\"}  ";
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final int node;
 
-    /** The next request that has these words gets no answer. */
+    /** The next request that contains this text gets no answer. */
     volatile String loses = "\0";
 
-    /** What comes in its place; the connection breaks in any case. */
+    /** What the client gets instead of the answer. The connection breaks in any case. */
     volatile String instead = "";
 
-    /** Whether nobody can connect any more afterwards. */
+    /** Whether the proxy refuses all connections after it has dropped the answer. */
     volatile boolean dies;
 
     LossyProxy(String nodeUrl) throws IOException {
@@ -37,7 +37,7 @@ final class LossyProxy implements Closeable {
         run(() -> {
             while (true) {
                 Socket client = server.accept();
-                if (server.isClosed()) { // an accept that was waiting may still get one
+                if (server.isClosed()) { // a pending accept may still return a client
                     client.close();
                     return;
                 }
@@ -68,7 +68,7 @@ final class LossyProxy implements Closeable {
         return "jdbc:lightraft://127.0.0.1:" + server.getLocalPort() + "/";
     }
 
-    /** Requests are small, and the driver writes each at once. */
+    /** Forwards a client's traffic. Requests are small, and the driver sends each in one write. */
     private void pass(Socket client) throws IOException {
         try (client;
                 Socket to = new Socket(InetAddress.getLoopbackAddress(), node)) {
@@ -91,7 +91,7 @@ final class LossyProxy implements Closeable {
         }
     }
 
-    /** On a connection of its own, at whose end the node has done it. */
+    /** Sends the request on a separate connection and drops the answer. The node is done when that connection ends. */
     private void lose(String request, Socket client) throws IOException {
         try (Socket to = new Socket(InetAddress.getLoopbackAddress(), node)) {
             to.getOutputStream()

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is sent again, and what a program is told, when a node dies in the middle of its answer. */
+/** Tests what the driver retries and what it reports when a node dies in the middle of its answer. */
 class LostAnswerTests {
 
     private FakeNode node;
@@ -23,7 +23,7 @@ class LostAnswerTests {
 
     @BeforeEach
     void connect() throws Exception {
-        new Driver(); // registered by its class
+        new Driver(); // loading the class registers the driver
         node = new FakeNode();
         connect("");
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the driver tells of a database, beside what xerial's driver tells of the same one. */
+/** Compares this driver's metadata with that of xerial's driver for the same database. */
 class MetaDataTests {
 
     private static final List<String> SCHEMA = List.of(
@@ -57,7 +57,7 @@ class MetaDataTests {
         node.close();
     }
 
-    /** Of all methods that need no arguments, or one number. */
+    /** Returns the results of all methods that take no arguments or one number. */
     private static Map<String, String> answers(DatabaseMetaData of) throws IllegalAccessException {
         Map<String, String> answers = new TreeMap<>();
         for (Method method : DatabaseMetaData.class.getMethods()) {
@@ -78,7 +78,7 @@ class MetaDataTests {
         try {
             return String.valueOf(method.invoke(of, arguments));
         } catch (InvocationTargetException e) {
-            return "false"; // "not supported", says xerial's driver of some
+            return "false"; // xerial's driver throws "not supported" for some methods
         }
     }
 
@@ -96,7 +96,8 @@ class MetaDataTests {
                         "getDriverMinorVersion",
                         "getURL",
                         "usesLocalFiles",
-                        // Theirs says that NULL is sorted high, and also first in either direction. It is neither.
+                        // xerial's driver says that NULL is sorted high, and also first in either direction. Both are
+                        // wrong.
                         "nullsAreSortedHigh",
                         "nullsAreSortedLow",
                         "nullsAreSortedAtStart");
@@ -124,7 +125,7 @@ class MetaDataTests {
         ResultSet ask(DatabaseMetaData database) throws SQLException;
     }
 
-    /** The values of all rows but those of some columns. */
+    /** Formats all rows, without the given columns. */
     private static String show(ResultSet result, List<String> without) throws SQLException {
         List<String> rows = new ArrayList<>();
         ResultSetMetaData columns = result.getMetaData();
@@ -137,7 +138,7 @@ class MetaDataTests {
             }
             rows.add(shown.toString());
         }
-        Collections.sort(rows); // theirs are in no order
+        Collections.sort(rows); // xerial's rows are unordered
         return String.join("\n", rows);
     }
 
@@ -159,7 +160,7 @@ class MetaDataTests {
         same(database -> database.getTables(null, null, "b%", new String[] {"table"}));
         same(database -> database.getTypeInfo());
         for (String table : List.of("author", "Book", "line", "names")) {
-            // Theirs are of another kind, or nothing: INTEGER has 64 bits, DECIMAL(10, 2) a size of 10.
+            // xerial's values differ or are missing. Here INTEGER has 64 bits, and DECIMAL(10, 2) has a size of 10.
             same(
                     database -> database.getColumns(null, null, table, "%"),
                     "DATA_TYPE",
@@ -171,7 +172,7 @@ class MetaDataTests {
             same(database -> database.getPrimaryKeys(null, null, table));
             same(database -> database.getIndexInfo(null, null, table, false, false), "ASC_OR_DESC");
         }
-        // Theirs miss the names of some constraints, and take one that is deferred for all.
+        // xerial's driver misses some constraint names, and reports all constraints as deferred if one is.
         same(database -> database.getImportedKeys(null, null, "line"), "FK_NAME", "DEFERRABILITY");
         assertThat(show(ours.getMetaData().getExportedKeys(null, null, "author"), List.of()))
                 .contains("PKCOLUMN_NAME=id", "FKCOLUMN_NAME=who", "FK_NAME=of", "DEFERRABILITY=7");
@@ -207,7 +208,7 @@ class MetaDataTests {
     void askingBeginsNoTransaction() throws Exception {
         ours.setAutoCommit(false);
         ours.getMetaData().getTables(null, null, null, null).close();
-        ours.setReadOnly(true); // refused within one
+        ours.setReadOnly(true); // would be refused inside a transaction
         ours.setReadOnly(false);
         ours.setAutoCommit(true);
     }
@@ -240,7 +241,7 @@ class MetaDataTests {
         }
     }
 
-    /** The columns and keys of a table, which is gone afterwards. */
+    /** Creates a table temporarily, and returns its columns and keys. */
     private static String keysOf(String columns) throws SQLException {
         ours.setAutoCommit(false);
         try (Statement statement = ours.createStatement()) {

@@ -14,7 +14,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 
-/** A cluster of one, in this process: enough for all that isn't about a node's loss. */
+/** A single-node cluster in this process. It is enough for every test that is not about losing a node. */
 public final class OneNode implements AutoCloseable {
 
     public final String url;
@@ -25,8 +25,8 @@ public final class OneNode implements AutoCloseable {
     }
 
     /**
-     * @param cluster more lines of the block {@code [cluster]}
-     * @param blocks more blocks
+     * @param cluster extra lines for the {@code [cluster]} block
+     * @param blocks extra blocks
      */
     OneNode(Path directory, String cluster, String blocks) throws IOException {
         List<Integer> ports = Ports.free(3);
@@ -53,9 +53,13 @@ public final class OneNode implements AutoCloseable {
         url = "jdbc:lightraft://127.0.0.1:" + ports.get(2) + "/";
     }
 
-    /** @param properties behind the question mark of the URL */
+    /**
+     * Opens a connection to this node.
+     *
+     * @param properties the query part of the URL
+     */
     public Connection connect(String properties) throws SQLException {
-        new Driver(); // registered by its class, as the service file is only in the driver's own jar
+        new Driver(); // loading the class registers it; the service file is only in the driver's jar
         return DriverManager.getConnection(url + properties);
     }
 

@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares what a program is told with what is there, while another thread cancels its statements at any moment. What is told
- * to be done is there once, what is told not to be done isn't there, and the rest is there as a whole or not at all.
+ * Compares the outcomes reported to a program with the table, while another thread cancels its statements at random. A
+ * write reported as done must be there once, and a write reported as not done must be absent. Any other write must be
+ * there completely or not at all.
  */
 @Tag("thorough")
 class RandomCancelTests {
@@ -40,7 +41,9 @@ class RandomCancelTests {
 
     private record Group(List<Integer> values, Outcome told, String by) {
 
-        /** @param there how often each value is there */
+        /**
+         * @param there how often each value occurs in the table
+         */
         boolean isTrue(Map<Integer, Integer> there) {
             Set<Integer> counts = new HashSet<>();
             values.forEach(value -> counts.add(there.getOrDefault(value, 0)));
@@ -105,7 +108,7 @@ class RandomCancelTests {
         }
     }
 
-    /** Statements that fail are left out of what may be committed; a transaction that is lost lets none of them in. */
+    /** Runs a transaction. Its failed statements must not be committed, and if it is lost, none of them may be. */
     private void transaction(Connection connection, Statement statement) throws SQLException {
         connection.setAutoCommit(false);
         List<Integer> all = new ArrayList<>();
@@ -147,7 +150,7 @@ class RandomCancelTests {
                     running.cancel();
                 }
             } catch (SQLException e) {
-                // it has just been closed
+                // the statement has just been closed
             }
         }
     }
@@ -183,7 +186,7 @@ class RandomCancelTests {
                 end.complete(null);
                 cancels.join();
             }
-            // Behind a write of its own: what was cancelled may still have been on its way.
+            // Write before counting: a cancelled write may still be in flight.
             try (Connection connection = node.dataSource().getConnection()) {
                 connection.createStatement().execute("INSERT INTO t VALUES(0)");
                 Map<Integer, Integer> there = counts(connection);

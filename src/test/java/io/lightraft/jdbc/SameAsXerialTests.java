@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same calls on xerial's driver for SQLite and on this one, compared value by value. What differs is listed here. */
+/** Makes the same calls on xerial's SQLite driver and on this one, and compares the values. Differences are listed. */
 class SameAsXerialTests {
 
     private interface Read {
@@ -32,7 +32,7 @@ class SameAsXerialTests {
         Object from(ResultSet row) throws SQLException;
     }
 
-    /** As SQL has them. */
+    /** The values to try, as SQL expressions. */
     private static final List<String> VALUES = List.of(
             "1",
             "0",
@@ -139,7 +139,9 @@ class SameAsXerialTests {
                         "getShort of '1e3': Short 1000, not Short 1");
     }
 
-    /** A table's columns can be written to, though not by a result: tools that edit rows ask for it. */
+    /**
+     * Tools that edit rows ask whether a column is writable. A table's columns are, though not through a result set.
+     */
     @Test
     void columnsAreDescribedTheSameWay() throws Exception {
         assertThat(describe(ours)).isEqualTo(describe(xerials));

@@ -25,7 +25,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A part of a transaction, as Spring's {@code Propagation.NESTED} makes it, is never committed or lost by itself. */
+/** A nested transaction, as Spring's {@code Propagation.NESTED} makes it, is never committed or lost on its own. */
 class SavepointTests {
 
     private static EmbeddedNode node;
@@ -48,7 +48,7 @@ class SavepointTests {
         connection = node.dataSource().getConnection();
         statement = connection.createStatement();
         statement.execute("DROP TABLE IF EXISTS t; CREATE TABLE t(v TEXT)");
-        // ends the whole transaction, as a lost leader does
+        // This trigger ends the whole transaction, as losing the leader does.
         statement.execute(
                 "CREATE TRIGGER tr BEFORE INSERT ON t WHEN new.v = 'x' BEGIN SELECT RAISE(ROLLBACK, 'no x'); END");
         connection.setAutoCommit(false);
@@ -97,7 +97,7 @@ class SavepointTests {
         assertThat(committed()).isEmpty();
     }
 
-    /** In auto-commit mode it is a transaction of its own, as in SQLite. */
+    /** In auto-commit mode a savepoint starts its own transaction, as in SQLite. */
     @Test
     void programsMaySetItBySql() throws Exception {
         connection.setAutoCommit(true);
@@ -111,7 +111,7 @@ class SavepointTests {
         assertThat(committed()).isEqualTo("b c");
     }
 
-    /** Another connection has written what this transaction read before: it can't write any more, and has to be repeated. */
+    /** Another connection has changed what this transaction read, so it can no longer write and must be retried. */
     @Test
     void springIsToldToRepeatTheWholeTransaction() {
         DataSource source = node.dataSource(Map.of("begin", "deferred"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a program has set by PRAGMA, when its connection goes on with a new stream. */
+/** Tests what happens to a program's PRAGMA settings when its connection moves to a new stream. */
 class SessionSettingsTests {
 
     private static EmbeddedNode node;
@@ -47,7 +47,7 @@ class SessionSettingsTests {
         connection.close();
     }
 
-    /** As a second query finds it while the rows of the first one still come, for which it needs a stream of its own. */
+    /** Reads a PRAGMA on a new stream, by asking for it while the rows of another query are still arriving. */
     private long onNewStream(String pragma) throws SQLException {
         try (Statement large = connection.createStatement();
                 Statement other = connection.createStatement()) {
@@ -87,7 +87,7 @@ class SessionSettingsTests {
         assertThat(onNewStream("foreign_keys")).isZero();
     }
 
-    /** It belongs to the database, and another program may have set it anew. */
+    /** The version belongs to the database, and another program may have changed it since. */
     @Test
     void aVersionOfTheSchemaIsNotSetTwice() throws Exception {
         statement.execute("PRAGMA user_version = 1");

@@ -32,7 +32,7 @@ import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
-/** Dates and times of Spring Data JDBC, which takes them through the zone of the JVM. */
+/** Tests dates and times with Spring Data JDBC, which converts them through the JVM's time zone. */
 class SpringDataTests {
 
     private static EmbeddedNode node;
@@ -40,7 +40,7 @@ class SpringDataTests {
 
     record Visit(@Id @Nullable Long id, LocalDate day, LocalTime time, LocalDateTime begin, Instant written) {}
 
-    /** As Spring Boot has it. */
+    /** The same configuration as in Spring Boot. */
     static final class Configuration extends AbstractJdbcConfiguration {
         @Override
         public JdbcDialect jdbcDialect(NamedParameterJdbcOperations operations) {

@@ -27,7 +27,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What Spring makes of the driver. */
+/** Tests the driver with Spring. */
 class SpringTests {
 
     private static @Nullable String driver(String url) {
@@ -54,7 +54,7 @@ class SpringTests {
                 assertThat(property(name, "jdbc:lightraft://db1:4001/")).isEqualTo(value));
     }
 
-    /** Spring Boot runs it at each start. */
+    /** Spring Boot runs the script at every start. */
     @Test
     void theDriversOwnScriptRunsAgainAndAgain() {
         String script = String.valueOf(SqliteDefaults.PROPERTIES.get("spring.integration.jdbc.schema"));
@@ -89,7 +89,7 @@ class SpringTests {
     @Test
     void templatesAndTransactionsWorkAsWithAnyDatabase(@TempDir Path directory) throws Exception {
         try (OneNode node = new OneNode(directory)) {
-            new Driver(); // registered by its class
+            new Driver(); // loading the class registers the driver
             DriverManagerDataSource source = new DriverManagerDataSource(node.url);
             JdbcTemplate template = new JdbcTemplate(source);
             template.execute("CREATE TABLE t(id INTEGER PRIMARY KEY, v TEXT UNIQUE)");

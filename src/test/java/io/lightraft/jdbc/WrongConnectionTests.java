@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever gets the login, the certificate or the port wrong is told what to change in the URL. */
+/** If the login, the certificate or the port is wrong, the error says what to change in the URL. */
 class WrongConnectionTests {
 
     @TempDir

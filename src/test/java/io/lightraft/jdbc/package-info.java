@@ -1,4 +1,4 @@
-/** The driver against real nodes, and beside xerial's driver for SQLite. */
+/** Tests of the driver against real nodes, and in comparison with xerial's SQLite driver. */
 @NullMarked
 package io.lightraft.jdbc;
 

@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /**
- * The service for clients: each request goes to any of its endpoints, and these are the pods that were ready and not about to
- * end when they were last looked at. Clients write through it without a pause, and note each write that was not done.
+ * Simulates the Kubernetes service for clients. Each request goes to any pod that was ready and not terminating at the
+ * last check. Clients write through the service nonstop, and record each write that was not done.
  */
 final class ClientService implements AutoCloseable {
 
@@ -42,7 +42,9 @@ final class ClientService implements AutoCloseable {
     private final List<Thread> writers = new ArrayList<>();
     private volatile boolean stopping;
 
-    /** @param addresses of the pods, by index */
+    /**
+     * @param addresses gives the address of a pod by its index
+     */
     ClientService(IntFunction<String> addresses) {
         this.addresses = addresses;
     }
@@ -125,7 +127,7 @@ final class ClientService implements AutoCloseable {
         return refused;
     }
 
-    /** Waits until each client has its last answer. */
+    /** Stops the clients and waits until each has its last answer. */
     void finish() throws InterruptedException {
         stopping = true;
         for (Thread writer : writers) {

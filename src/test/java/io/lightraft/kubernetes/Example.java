@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.StreamSupport;
 import org.yaml.snakeyaml.Yaml;
 
-/** {@code kubernetes/lightraft.yaml} of the distribution. */
+/** Reads the distribution's {@code kubernetes/lightraft.yaml}. */
 final class Example {
 
     static final String PASSWORD = "secret-of-admin";
@@ -24,7 +24,7 @@ final class Example {
         }
     }
 
-    /** The directories of the container, for one pod: its configuration and secrets, and its volume. */
+    /** Creates the container's directories for one pod: its configuration and secrets, and its volume. */
     Path prepare(Path config, Path data) throws IOException {
         Files.createDirectories(config);
         Files.createDirectories(data);
@@ -41,7 +41,7 @@ final class Example {
         return map(find("StatefulSet", "lightraft").get("spec")).get(key);
     }
 
-    /** What stands within the container's description, such as {@code livenessProbe.httpGet.path}. */
+    /** Returns the value at a path in the container's spec, such as {@code livenessProbe.httpGet.path}. */
     Object container(String path) {
         Map<String, Object> pod = map(map(statefulSet("template")).get("spec"));
         Object value = ((List<?>) pod.get("containers")).get(0);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-/** The files that people begin with. {@link KubernetesIT} runs what is in one of them. */
+/** Checks the example files that users start from. {@link KubernetesIT} runs one of them. */
 class ExampleTests {
 
     private static final Path COMPOSE = Path.of("src/main/dist/compose");

@@ -19,20 +19,20 @@ import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * The example's own {@code lightraft.toml}, probes and hook, in network namespaces, which only root can make.
- * {@code -Dkubernetes.withoutPreStop=true} shows what the hook is for.
+ * Runs the example's own {@code lightraft.toml}, probes and hook in network namespaces, which only root can create.
+ * {@code -Dkubernetes.withoutPreStop=true} shows why the hook is needed.
  */
 @Tag("thorough")
 class KubernetesIT {
 
     private static final int PODS = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
-    /** The JVM would keep an address for 30 s by itself. */
+    /** A timeout below the 30 s for which the JVM would cache an address by default. */
     private static final Duration SECONDS = Duration.ofSeconds(25);
-    /** Until no machine sends clients to a pod that is about to end. */
+    /** How long it takes until no machine sends clients to a terminating pod. */
     private static final Duration PROPAGATION = Duration.ofSeconds(1);
 
-    /** What they have said is there afterwards. */
+    /** The pods' directory, where their logs remain after the test. */
     private static final Path DIRECTORY =
             Path.of(System.getProperty("basedir", "."), "target", "kubernetes").toAbsolutePath();
 
@@ -84,7 +84,7 @@ class KubernetesIT {
         print("from new addresses for all to the next write", untilAllWrite());
     }
 
-    /** What is sent to the old address is lost. */
+    /** Packets to the old address are lost. */
     @Test
     void aNodeIsFoundAgainWhoseNameWasUnknownForAWhile() throws IOException {
         for (int pod = 0; pod < PODS; pod++) {
@@ -113,7 +113,7 @@ class KubernetesIT {
         untilAllWrite();
     }
 
-    /** As Kubernetes goes about it: the last pod first, and the next one when this one is ready. */
+    /** Restarts the pods as Kubernetes does: the last pod first, and each next one when the previous is ready. */
     @Test
     void noReadyNodeRefusesAWriteDuringARollingRestart() throws Exception {
         untilReady(TIMEOUT);
@@ -133,7 +133,7 @@ class KubernetesIT {
                 .contains("[[1]]");
     }
 
-    /** {@code kubectl scale --replicas=4}: the file still says three. */
+    /** Simulates {@code kubectl scale --replicas=4} while the file still says three. */
     @Test
     void aFurtherPodIsTakenIn() throws Exception {
         untilReady(TIMEOUT);
@@ -225,7 +225,7 @@ class KubernetesIT {
         boolean holds() throws IOException;
     }
 
-    /** @return the milliseconds that it took */
+    /** Waits for the condition, and returns how many milliseconds that took. */
     private static long until(String what, Duration patience, Condition condition) {
         long start = System.nanoTime();
         await(what)

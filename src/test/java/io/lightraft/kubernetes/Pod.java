@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One pod of the StatefulSet, again and again. Which node it is, the process finds out by its name. */
+/** One pod of the StatefulSet, which can be restarted. The process derives its node id from the pod's name. */
 final class Pod {
 
     private static final String START_SCRIPT = Path.of(
@@ -31,7 +31,7 @@ final class Pod {
         this.output = output;
     }
 
-    /** As the image is built, so that each start is fast. */
+    /** Does the training run that the image's build does, so that each start is fast. */
     static void train() throws IOException {
         Shell.run(START_SCRIPT, "train");
     }
@@ -46,7 +46,7 @@ final class Pod {
         process = builder.start();
     }
 
-    /** While it does not run. */
+    /** Runs {@code recover} on the pod's data. The pod must be down. */
     void recover() throws IOException {
         Shell.run(START_SCRIPT, "recover", "--node.index=" + index, "--lightraft.config=" + toml, "--yes");
     }
@@ -55,7 +55,7 @@ final class Pod {
         return process != null && process.isAlive();
     }
 
-    /** SIGTERM, which must end it within the time that Kubernetes gives. */
+    /** Sends SIGTERM. The process must exit within the grace period that Kubernetes gives it. */
     void terminate() throws IOException, InterruptedException {
         Process old = process;
         assertThat(old).isNotNull();

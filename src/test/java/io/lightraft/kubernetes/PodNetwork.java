@@ -14,15 +14,15 @@ import java.util.regex.Pattern;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Pods that are reached by their names, and whose addresses change. What is sent to an address that no pod has is lost in
- * silence. Names are looked up in a file of each namespace, which {@code ip netns exec} puts in the place of
- * {@code /etc/hosts}.
+ * A network of pods that are reached by name, and whose addresses change. Packets to an address that no pod has are
+ * silently lost. Each namespace resolves names from its own file, which {@code ip netns exec} mounts over {@code
+ * /etc/hosts}.
  */
 final class PodNetwork implements AutoCloseable {
 
     private static final Path FILES = Path.of("/etc/netns");
     private static final Pattern OWN = Pattern.compile("lightraft-(\\d+)-\\d+");
-    /** Those of the pods, and as many again to move to. */
+    /** Each pod has one address, and one spare to move to. */
     private static final int ADDRESSES_PER_POD = 2;
 
     private final Network network;
@@ -32,7 +32,9 @@ final class PodNetwork implements AutoCloseable {
 
     private final Set<Integer> named = new TreeSet<>();
 
-    /** @throws IOException when namespaces can't be made here, with the reason */
+    /**
+     * @throws IOException with the reason, if namespaces can't be created here
+     */
     PodNetwork(int pods) throws IOException {
         removeLeftovers();
         network = new Network(pods);
@@ -53,19 +55,19 @@ final class PodNetwork implements AutoCloseable {
         return subnet + places.get(pod);
     }
 
-    /** From now on all pods can look it up. */
+    /** Makes the pod's name resolvable for all pods. */
     void name(int pod) throws IOException {
         named.add(pod);
         writeNames();
     }
 
-    /** Nobody can look it up any more. */
+    /** Makes the pod's name unresolvable. */
     void unname(int pod) throws IOException {
         named.remove(pod);
         writeNames();
     }
 
-    /** An address that nobody has. */
+    /** Returns the last number of an unused address. */
     int free() {
         int place = 1;
         while (places.contains(place)) {
@@ -80,7 +82,7 @@ final class PodNetwork implements AutoCloseable {
         place(after);
     }
 
-    /** Each gets the address of the next one. */
+    /** Gives each pod the address of the next one. */
     void rotate() throws IOException {
         List<Integer> after = new ArrayList<>(places.subList(1, places.size()));
         after.add(places.get(0));
@@ -118,7 +120,7 @@ final class PodNetwork implements AutoCloseable {
         StringBuilder names = new StringBuilder("127.0.0.1 localhost\n");
         named.forEach(pod -> names.append(address(pod) + " lightraft-" + pod + ".lightraft\n"));
         for (int pod = 0; pod < places.size(); pod++) {
-            // In place, as processes have this very file mounted.
+            // Write in place, because running processes have this file mounted.
             Files.writeString(FILES.resolve(namespace(pod)).resolve("hosts"), names);
         }
     }

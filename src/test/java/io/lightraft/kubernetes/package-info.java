@@ -1,4 +1,4 @@
-/** The example for Kubernetes, without Kubernetes: pods with names, and with another address after each start. */
+/** Tests the Kubernetes example without Kubernetes: pods have names, and get a new address at each start. */
 @NullMarked
 package io.lightraft.kubernetes;
 

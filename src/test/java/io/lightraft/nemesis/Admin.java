@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Calls to {@code /admin} of any node, in threads of their own: they may take long, and may end in every way. */
+/** Calls {@code /admin} on any node. Each call has its own thread, since it may take long and end in any way. */
 final class Admin implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
-    /** Not now (409), not possible as things have become meanwhile (422), no leader or no answer in time. */
+    /** The acceptable statuses: done, not now (409), no longer possible (422), no leader, or no answer in time. */
     private static final Set<Integer> EXPECTED = Set.of(200, 409, 422, 502, 503, 504);
 
     private final HttpClient client = HttpClient.newBuilder()
@@ -46,17 +46,19 @@ final class Admin implements AutoCloseable {
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
     private final List<Throwable> surprises = new CopyOnWriteArrayList<>();
 
-    /** @param host {@code address:port} of a node's http port */
+    /**
+     * @param host gives the {@code address:port} of a node's http port
+     */
     Admin(IntFunction<String> host) {
         this.host = host;
     }
 
-    /** What is wrong: answers that should not be. */
+    /** Returns the failures caused by unexpected answers. */
     List<Throwable> surprises() {
         return surprises;
     }
 
-    /** How many calls were answered how. */
+    /** Returns the number of calls for each kind of call and answer. */
     List<String> counts() {
         return counts.entrySet().stream()
                 .map(entry -> String.format("%4d  %s", entry.getValue(), entry.getKey()))
@@ -74,7 +76,9 @@ final class Admin implements AutoCloseable {
         });
     }
 
-    /** @param check what must hold for what was answered with 200 */
+    /**
+     * @param check checks the answer if its status is 200
+     */
     void post(String what, int node, String path, String body, Consumer<JsonNode> check) {
         later(() -> {
             JsonNode answer = call(what, node, "POST", path, body);
@@ -85,9 +89,9 @@ final class Admin implements AutoCloseable {
     }
 
     /**
-     * Waits for the answer.
+     * Makes a call and waits for the answer.
      *
-     * @return null when it was not done, or nobody knows
+     * @return null if the call was not done, or its outcome is unknown
      */
     @Nullable
     JsonNode call(String what, int node, String method, String path, String body) {

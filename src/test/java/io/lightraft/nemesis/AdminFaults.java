@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator does at a bad moment: members come and go, the leader is to be another one, snapshots are made. */
+/** An operator's actions at a bad moment: adding and removing members, transferring leadership, taking snapshots. */
 final class AdminFaults {
 
     private static final int AT_ONCE_MILLIS = 50;
@@ -29,7 +29,7 @@ final class AdminFaults {
         this.admin = admin;
     }
 
-    /** Whether nobody lacks anything: then one node may lose what it has. */
+    /** Whether every node is a member and up to date. Only then may a node lose its data. */
     boolean isWhole() {
         return lagging.isEmpty()
                 && members.out().isEmpty()
@@ -54,12 +54,12 @@ final class AdminFaults {
                 : null;
     }
 
-    /** Long enough for a change to be made with other trouble around. */
+    /** Returns a duration long enough for a membership change to complete during other faults. */
     private static int membershipMillis(Random random) {
         return 2_000 + random.nextInt(10_000);
     }
 
-    /** One goes at first; when it comes back, it takes the place of another one. */
+    /** Removes one node. When it comes back, it replaces another one. */
     private @Nullable Begun replace(Random random) {
         List<Integer> both = two(random);
         List<Integer> first = both.subList(0, 1);
@@ -106,7 +106,7 @@ final class AdminFaults {
         return momentary("compare all content by " + node);
     }
 
-    /** A node is left behind by logs that are cut short, and loses the wire again while it is sent a snapshot. */
+    /** Lets a node fall behind the compacted logs, and cuts it off again while it receives a snapshot. */
     private @Nullable Begun tear(Random random) throws Exception {
         int node = any(random);
         if (!lagging.add(node)) {

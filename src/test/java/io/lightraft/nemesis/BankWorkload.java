@@ -17,8 +17,9 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * Money that moves between accounts: as a transaction of two statements of which the first fails where there is too
- * little, statement by statement with a look before, or as one statement. Each read sees all accounts, and so whether money was lost or made.
+ * Transfers money between accounts in three ways: as a transaction of two statements whose first fails if the balance
+ * is too low, statement by statement after reading the balances, or as one statement. Each read sees all accounts, so
+ * it shows whether money was lost or created.
  */
 final class BankWorkload extends Workload<Balances, Input, Output> {
 
@@ -75,7 +76,7 @@ final class BankWorkload extends Workload<Balances, Input, Output> {
         }
     }
 
-    /** The reply to the reading statement, if the whole is done. */
+    /** Makes a transfer statement by statement. Returns the reply to its read if the transaction commits. */
     private Sql.Reply step(Transaction transaction, int epoch, int from, int to, int amount, Random random) {
         List<String> statements = List.of(
                 random.nextBoolean() ? "BEGIN" : "BEGIN IMMEDIATE",
@@ -108,7 +109,7 @@ final class BankWorkload extends Workload<Balances, Input, Output> {
         }
     }
 
-    /** Typed by somebody who doesn't read the answers: after an UPDATE that fails, COMMIT would commit the other one. */
+    /** Guards the UPDATEs for a client that ignores the answers. Otherwise COMMIT could commit just one of the two. */
     private static List<String> blindly(List<String> statements, int amount) {
         List<String> blind = new ArrayList<>(statements);
         blind.set(2, statements.get(2) + " AND balance >= " + amount);

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Threads that each take one operation after the other, of all workloads in turn. */
+/** Threads that each run one operation after another, picked from all workloads. */
 final class Clients {
 
-    /** Leaves the processors to the nodes: what matters is what happens, not how much of it. */
+    /** The pause leaves the processors to the nodes. The test needs variety, not throughput. */
     private static final long PAUSE_NANOS = 8_000_000;
 
     private static final long PAUSE_AFTER_FAILURE_NANOS = 100_000_000;
@@ -45,12 +45,12 @@ final class Clients {
         return threads.size();
     }
 
-    /** The epoch it is now; the last one goes on for ever. */
+    /** Returns the current epoch. The last one never ends. */
     int epoch() {
         return (int) Math.min(epochs - 1, (System.nanoTime() - startNanos) / epochNanos);
     }
 
-    /** How many operations so far. */
+    /** Returns how many operations have been answered so far. */
     long answered() {
         return answered.get();
     }
@@ -59,7 +59,7 @@ final class Clients {
         return surprises;
     }
 
-    /** Waits until each has its last answer. */
+    /** Stops the clients and waits until each has its last answer. */
     void finish() throws InterruptedException {
         stopping = true;
         for (Thread thread : threads) {
@@ -71,7 +71,7 @@ final class Clients {
     private void work(int client, Sql sql, Random random) {
         try (sql) {
             while (!stopping) {
-                // Sometimes what was settled long ago, which must still be so.
+                // Sometimes use the previous epoch, whose results must still hold.
                 int epoch = Math.max(0, epoch() - (random.nextInt(8) == 0 ? 1 : 0));
                 boolean done = workloads.get(random.nextInt(workloads.size())).step(client, sql, epoch, random);
                 answered.addAndGet(done ? 1 : 0);

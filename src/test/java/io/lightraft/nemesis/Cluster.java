@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The nodes in their namespaces. */
+/** The nodes, each in its own network namespace. */
 final class Cluster implements AutoCloseable {
 
     private static final int NC = 6453;
@@ -42,7 +42,9 @@ final class Cluster implements AutoCloseable {
             .build();
     private final Thread hook = new Thread(this::clear);
 
-    /** @param logEntries so few that whoever was away for some seconds needs a snapshot */
+    /**
+     * @param logEntries the log's limit, so small that a node that was down for a few seconds needs a snapshot
+     */
     Cluster(Network network, int count, int logEntries, Path directory, Path jar) throws IOException {
         this.network = network;
         this.directory = directory;
@@ -60,7 +62,7 @@ final class Cluster implements AutoCloseable {
         toml.append("[driver]\nname = \"sqlite\"\npathPrefix = \"data/lightraft\"\n");
         toml.append("[raft]\nlogEntries = " + logEntries + "\n");
         toml.append("[limits]\ntimeoutMs = " + SQL_TIMEOUT.toMillis() + "\n");
-        // What a node that is gone has left open should not keep all others waiting for long.
+        // A transaction that a dead node left open should not block the others for long.
         toml.append("transactionIdleMs = 5000\ntransactionIdleContendedMs = 1000\n");
         Files.writeString(directory.resolve("lightraft.toml"), toml);
         Runtime.getRuntime().addShutdownHook(hook);
@@ -86,7 +88,7 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Waits until each knows a leader and has caught up. */
+    /** Waits until each node knows a leader and has caught up. */
     void awaitReady() {
         for (Node node : nodes) {
             await("node " + node.index + " is ready")
@@ -133,7 +135,7 @@ final class Cluster implements AutoCloseable {
         return new NcSql(new InetSocketAddress(network.address(node), NC), timeoutMillis);
     }
 
-    /** The node that leads in the highest term, of those that answer soon; -1 if none says so. */
+    /** Returns the leader with the highest term among the nodes that answer quickly, or -1 if none claims to lead. */
     int leader() {
         int leader = -1;
         long term = -1;
@@ -149,7 +151,7 @@ final class Cluster implements AutoCloseable {
         return leader;
     }
 
-    /** Stops all after they have applied the same, and compares what is in their files, row by row. */
+    /** Stops all nodes once they have applied the same entries, and compares their files row by row. */
     void compareFiles() throws Exception {
         for (int attempt = 0; ; attempt++) {
             awaitReady();
@@ -166,7 +168,7 @@ final class Cluster implements AutoCloseable {
             List<Path> files = nodes.stream()
                     .map(node -> directory.resolve("data/lightraft-" + node.index + ".sqlite"))
                     .toList();
-            // An election on the way down may have added an entry that not all have heard of.
+            // An election during the shutdown may have added an entry that only some nodes got.
             if (attempt == 3 || DatabaseFiles.appliedIndexes(files).distinct().count() == 1) {
                 DatabaseFiles.assertSameRows(files);
                 return;

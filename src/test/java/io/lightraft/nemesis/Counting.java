@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients that each add 1 to a number, with a key, and send it again to any node for as long as it takes to be told that
- * it is done. So it is known what the number must be.
+ * Clients that increment a counter. Each request has an idempotency key and is retried on any node until it is
+ * acknowledged, so the counter's final value is known.
  */
 final class Counting {
 
@@ -41,7 +41,7 @@ final class Counting {
         return surprises;
     }
 
-    /** To be called when there are no faults any more. */
+    /** Stops the clients. Call it after all faults have ended. */
     void finish() throws InterruptedException {
         stopping = true;
         for (Thread thread : threads) {
@@ -50,7 +50,7 @@ final class Counting {
         }
     }
 
-    /** @return what was counted, in words */
+    /** Asserts that the counter has the expected value, and returns a summary for the log. */
     String assertExact(Sql sql) {
         List<List<List<String>>> rows = new ArrayList<>();
         await().atMost(TIMEOUT).until(() -> {

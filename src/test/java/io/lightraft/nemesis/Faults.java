@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** What can be done to a cluster, and undone. */
+/** The faults that can be injected into a cluster, and how each is healed. */
 final class Faults {
 
     interface Heal {
@@ -20,8 +20,10 @@ final class Faults {
     }
 
     /**
-     * @param lengthMillis how long it should last; 0 for any time
-     * @param background others come and go meanwhile, as many as without it
+     * A fault that has begun.
+     *
+     * @param lengthMillis how long it should last; 0 for any length
+     * @param background whether it does not count toward the limit of simultaneous faults
      */
     record Begun(String what, int lengthMillis, boolean background, Heal heal) {
 
@@ -31,26 +33,28 @@ final class Faults {
     }
 
     interface Fault {
-        /** Null if it can't be done at the moment. */
+        /** Begins the fault, or returns null if that is not possible at the moment. */
         @Nullable
         Begun begin(Random random) throws Exception;
     }
 
     private static final int SHORT_FREEZE_MILLIS = 400;
     private static final int LONG_FREEZE_MILLIS = 4_000;
-    /** A node that does not stop by then has lost nothing by being killed. */
+    /** How long a node gets to stop. After that, killing it loses nothing. */
     private static final int STOP_SECONDS = 30;
 
     private final Cluster cluster;
     private final Map<String, Fault> faults = new LinkedHashMap<>();
-    /** Nodes that are down or frozen; a partition may cross other faults. */
+    /** The nodes that are down or frozen. A partition may overlap other faults. */
     private final Set<Integer> busy = new HashSet<>();
 
     private final Set<Integer> slow = new HashSet<>();
     private final Set<Integer> unplugged = new HashSet<>();
     private int killedByForce;
 
-    /** @param gentle without those after which nothing happens for a long time */
+    /**
+     * @param gentle whether to leave out the faults that stall the cluster for a long time
+     */
     Faults(Cluster cluster, AdminFaults admin, boolean gentle) {
         this.cluster = cluster;
         admin.addTo(faults);
@@ -93,7 +97,7 @@ final class Faults {
         return faults.get(name).begin(random);
     }
 
-    /** How many nodes did not stop when they were asked to. */
+    /** Returns how many nodes did not stop when they were asked to. */
     int killedByForce() {
         return killedByForce;
     }
@@ -121,7 +125,7 @@ final class Faults {
         return occupy("stop", List.of(node), 0, () -> cluster.node(node).start());
     }
 
-    /** What all others have can't be lost by that; what only a minority has, is. So everybody must be well before it. */
+    /** Wipes a node's disk. Data that only a minority has could be lost, so all nodes must be healthy first. */
     private @Nullable Begun emptyDisk(int node, AdminFaults admin) throws IOException, InterruptedException {
         if (!busy.isEmpty() || !unplugged.isEmpty() || !admin.isWhole()) {
             return null;
@@ -175,7 +179,7 @@ final class Faults {
         return cut("halves " + order, (from, to) -> (order.indexOf(from) < half) != (order.indexOf(to) < half));
     }
 
-    /** Two halves, and one node that sees both. */
+    /** Splits the cluster into two halves, with one node that reaches both. */
     private Begun bridge(Random random) throws IOException {
         List<Integer> order = shuffled(random);
         int middle = cluster.size() / 2;
@@ -186,7 +190,7 @@ final class Faults {
         });
     }
 
-    /** Each sees just enough neighbours for a majority, and everybody another one. */
+    /** Lets each node reach just enough neighbours for a majority, and gives each node a different majority. */
     private @Nullable Begun ring(Random random) throws IOException {
         int nodes = cluster.size();
         if (nodes < 4) {

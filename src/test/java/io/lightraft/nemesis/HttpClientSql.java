@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** SQL over HTTP: to one node, or to several of which it takes any, and then with keys, so that it can ask again. */
+/** An HTTP client of one node or several. With several, it picks one at random and uses idempotency keys to retry. */
 final class HttpClientSql implements Sql {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -33,7 +33,9 @@ final class HttpClientSql implements Sql {
     private final Random random;
     private final Duration timeout;
 
-    /** @param hosts {@code address:port} of the nodes */
+    /**
+     * @param hosts the {@code address:port} of each node
+     */
     HttpClientSql(HttpClient client, List<String> hosts, Random random, Duration timeout) {
         this.client = client;
         this.hosts = List.copyOf(hosts);
@@ -59,7 +61,7 @@ final class HttpClientSql implements Sql {
         return Reply.without(mayBeDone ? Fate.UNKNOWN : Fate.REFUSED, reply.text());
     }
 
-    /** Sends it again, to any node, until it is done or has failed by itself, and then sometimes once more. */
+    /** Retries a write on any node until it succeeds or its SQL fails, and then sometimes sends it once more. */
     Reply writeUntilKnown(Runnable onSend, String... statements) {
         String key = UUID.randomUUID().toString();
         Reply reply = Reply.without(Fate.REFUSED, "never sent");

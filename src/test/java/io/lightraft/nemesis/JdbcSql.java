@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A Java program that knows all nodes by the URL of its JDBC driver, and connects again when it is told to. */
+/** A JDBC client whose URL lists all nodes. It reconnects when the driver tells it to. */
 final class JdbcSql implements Sql {
 
     private static final String OUTCOME_UNKNOWN = "08007";
 
-    /** What the documents say of each: nothing was done. */
+    /** The SQL states that are documented to mean that nothing was done. */
     private static final List<String> NOT_DONE = List.of("08001", "40001", "57014");
 
     private final String url;
@@ -87,7 +87,7 @@ final class JdbcSql implements Sql {
         }
     }
 
-    /** One that can't is of no more use. */
+    /** Rolls back. A connection that can't roll back is of no more use. */
     private void rollBack() {
         Connection open = connection;
         try {
@@ -113,7 +113,7 @@ final class JdbcSql implements Sql {
                 old.close();
             }
         } catch (SQLException e) {
-            // It has gone already.
+            // The connection is already closed.
         }
     }
 }

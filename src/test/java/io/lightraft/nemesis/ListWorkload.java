@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Lists that grow, in the order in which rows were inserted; a row that is lost, or there twice, shows in each read. */
+/** Appends to lists, which are read in insertion order. A lost or duplicated row shows up in every read. */
 final class ListWorkload extends Workload<List<Long>, Input<Long>, List<Long>> {
 
     private static final int LISTS = 3;

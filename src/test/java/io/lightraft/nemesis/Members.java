@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Who should be a member, and somebody who asks nodes for it again and again until it is so: whatever happens to the
- * calls, and to the nodes, meanwhile.
+ * Holds the desired membership, and keeps asking the nodes for it until it is reached, whatever happens to the calls or
+ * the nodes in the meantime.
  */
 final class Members {
 
@@ -38,7 +38,7 @@ final class Members {
         admin.later(this::work);
     }
 
-    /** False when there must not be fewer. */
+    /** Marks the nodes for removal. Returns false if one is already out, or too few members would remain. */
     synchronized boolean takeOut(List<Integer> those) {
         Set<Integer> all = new HashSet<>(out);
         all.addAll(those);
@@ -53,7 +53,7 @@ final class Members {
         those.forEach(out::remove);
     }
 
-    /** One in and the other out, as one joint change. */
+    /** Adds one node and removes another in one joint change. */
     synchronized void replace(int outgoing, int incoming) {
         if (out.remove(incoming)) {
             out.add(outgoing);
@@ -64,7 +64,7 @@ final class Members {
         return new TreeSet<>(out);
     }
 
-    /** Whether all that should be members are voters now, and the others are none. */
+    /** Whether exactly the desired members are voters now, and the other nodes are not members. */
     boolean areAsWanted() {
         View now = view();
         Set<Integer> wanted = IntStream.range(0, nodes).boxed().collect(Collectors.toCollection(TreeSet::new));
@@ -115,7 +115,7 @@ final class Members {
         }
     }
 
-    /** As the leader sees it; null when none answers. */
+    /** Returns the membership as the leader sees it, or null if no leader answers. */
     private @Nullable View view() {
         for (int node = 0; node < nodes; node++) {
             JsonNode answer = admin.call("list members", node, "GET", "/admin/members", "");

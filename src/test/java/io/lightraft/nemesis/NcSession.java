@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.regex.Pattern;
 
-/** One connection as with nc: a line there, and what comes before the next prompt back. */
+/** A connection like nc's: it sends a line and reads the answer up to the next prompt. */
 final class NcSession implements AutoCloseable {
 
     private static final Pattern PROMPT = Pattern.compile("lightraft=[*!]?# \\z");
@@ -28,14 +28,16 @@ final class NcSession implements AutoCloseable {
         }
     }
 
-    /** @throws IOException when no whole answer came; the session is of no more use then */
+    /**
+     * @throws IOException if no complete answer came; the session is then unusable
+     */
     String ask(String statement) throws IOException {
         type(statement);
-        // The urgent bytes by which a node asks for its client become text where the network has held them back.
+        // A node probes its client with urgent bytes. They turn up in the text if the network has delayed them.
         return COLOUR.matcher(answer(socket.getInputStream())).replaceAll("").replace("\0", "");
     }
 
-    /** Waits for no answer. */
+    /** Sends a statement without waiting for the answer. */
     void type(String statement) throws IOException {
         socket.getOutputStream().write((statement + ";\n").getBytes(UTF_8));
     }
@@ -56,13 +58,13 @@ final class NcSession implements AutoCloseable {
         }
     }
 
-    /** As a process that is killed leaves it: closed, or reset if something was still unread. */
+    /** Ends the connection as a killed process would: closed, or reset if input was still unread. */
     @Override
     public void close() {
         try {
             socket.close();
         } catch (IOException alreadyGone) {
-            // It is gone, as it should be.
+            // The socket is already closed, which is fine.
         }
     }
 }

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Somebody with nc, who connects again when a session has ended. */
+/** An nc client that reconnects when its session has ended. */
 final class NcSql implements Sql {
 
     private static final Pattern AFFECTED = Pattern.compile("(\\d+) rows? affected\n");
 
-    /** What errors that are not the statement's tell people to do. */
+    /** Matches the advice in errors that the statement itself did not cause. */
     private static final Pattern NOT_DONE = Pattern.compile("Nothing was done|[Rr]etry |Try again|[Aa]sk another");
 
     private final InetSocketAddress node;
@@ -45,14 +45,14 @@ final class NcSql implements Sql {
         if (reply.fate() != Fate.DONE) {
             return reply;
         }
-        // Below the rows that came first, if any.
+        // An error may follow rows that were already printed.
         if (!reply.text().startsWith("+-") || reply.text().contains("\nError: ")) {
             return Reply.without(Fate.FAILED, reply.text());
         }
         return new Reply(Fate.DONE, List.of(), rows(reply.text()), reply.text());
     }
 
-    /** Those of a table, without its head. */
+    /** Returns the rows of a printed table, without its header. */
     static List<List<String>> rows(String table) {
         return table.lines()
                 .filter(line -> line.startsWith("|"))
@@ -92,7 +92,7 @@ final class NcSql implements Sql {
             }
         }
         try {
-            open.ask(".continue"); // the writes before may be missing, and nothing here relies on them
+            open.ask(".continue"); // earlier writes may be missing, and nothing here relies on them
             return told(open.ask(statement));
         } catch (IOException ended) {
             close();
@@ -100,7 +100,7 @@ final class NcSql implements Sql {
         }
     }
 
-    /** What the words of a node say about the outcome; DONE also for errors of the statement itself. */
+    /** Derives the outcome from a node's answer. An error of the statement itself counts as DONE. */
     static Reply told(String text) {
         if (text.contains("outcome unknown")) {
             return Reply.without(Fate.UNKNOWN, text);

@@ -16,15 +16,15 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Begins faults and ends them, up to two at a time, as a seed says. What a leader is, the cluster decides at that
- * moment; so the same seed gives the same plan, but not the same run.
+ * Begins and ends faults, up to two at a time, as a seed decides. Which node leads at each moment is up to the cluster,
+ * so the same seed gives the same plan but not the same run.
  */
 final class Nemesis {
 
     private static final int AT_ONCE = 2;
     private static final int MAX_FAULT_MILLIS = 5_000;
     private static final int MAX_PEACE_MILLIS = 2_500;
-    /** On a machine that is busy with other things, processes take their time to start. */
+    /** On a busy machine, processes are slow to start. */
     private static final int MAX_RECOVERY_MILLIS = 30_000;
 
     private static final int ANSWERS_OF_THE_RECOVERED = 100;
@@ -48,16 +48,16 @@ final class Nemesis {
     }
 
     /**
-     * Makes trouble; some of it is still there afterwards.
+     * Injects faults for this long. Some may still be active afterwards.
      *
-     * @param check run between faults; what it throws ends it all
+     * @param check runs between faults; an exception from it ends the run
      */
     void run(Duration duration, Runnable check) throws Exception {
         long endNanos = System.nanoTime() + duration.toNanos();
         List<String> unused = new ArrayList<>();
         while (System.nanoTime() < endNanos) {
             if (unused.isEmpty()) {
-                // Each kind once before any comes twice.
+                // Use each kind of fault once before repeating any.
                 unused.addAll(faults.names());
                 Collections.shuffle(unused, random);
             }
@@ -76,21 +76,21 @@ final class Nemesis {
         }
     }
 
-    /** Trouble of a cluster that does nothing anyway would tell nothing. */
+    /** Waits until clients get answers again. A fault in a cluster that is already stalled would show nothing. */
     private void awaitRecovery(long endNanos) {
         long enough = answers.getAsLong() + ANSWERS_OF_THE_RECOVERED;
         long patienceNanos = Math.min(endNanos, System.nanoTime() + nanos(MAX_RECOVERY_MILLIS));
         pauseUntil(() -> answers.getAsLong() >= enough || System.nanoTime() >= patienceNanos);
     }
 
-    /** Ends all trouble. */
+    /** Ends all faults. */
     void heal() throws Exception {
         for (Trouble trouble : List.copyOf(troubles)) {
             end(trouble);
         }
     }
 
-    /** How often each fault was there. */
+    /** Returns how often each fault was injected. */
     Map<String, Integer> counts() {
         return counts;
     }

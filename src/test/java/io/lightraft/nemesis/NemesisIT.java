@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Real processes, each in a network namespace of its own, under faults that a seed chooses; clients of all nodes write
- * and read meanwhile. What they saw must be linearizable, and in the end all files must hold the same.
+ * Runs real processes, each in its own network namespace, under faults that a seed chooses. Meanwhile clients write and
+ * read on all nodes. Their history must be linearizable, and in the end all files must have the same content.
  *
- * <p>{@code -Dnemesis.minutes=60}, {@code -Dnemesis.seed=N} and {@code -Dnemesis.nodes=3..5} make it longer, or do the
- * same again. All it leaves is in {@code target/nemesis/SEED}.
+ * <p>Use {@code -Dnemesis.minutes=60}, {@code -Dnemesis.seed=N} and {@code -Dnemesis.nodes=3..5} to lengthen or repeat
+ * a run. All output is in {@code target/nemesis/SEED}.
  */
 @Tag("thorough")
 class NemesisIT {
@@ -121,7 +121,7 @@ class NemesisIT {
     private List<String> schema() {
         List<String> schema = new ArrayList<>(Counting.schema());
         workloads.forEach(workload -> schema.addAll(workload.schema(epochs)));
-        // Makes files so large that a snapshot's transfer takes a while.
+        // The ballast makes the files so large that a snapshot transfer takes a while.
         schema.add("CREATE TABLE ballast(id INTEGER PRIMARY KEY, content BLOB)");
         schema.add("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < " + BALLAST_KB
                 + ") INSERT INTO ballast SELECT i, randomblob(1000) FROM n");
@@ -141,7 +141,7 @@ class NemesisIT {
         return clients;
     }
 
-    /** On every node, through the same workloads, so that it is checked too. */
+    /** Writes on every node through the same workloads, so that these writes are checked too. */
     private void freshWrites(Cluster cluster, Random random, int epoch) {
         for (int node = 0; node < nodes; node++) {
             Sql sql = cluster.http(node, random);
@@ -168,7 +168,7 @@ class NemesisIT {
                         file(workload.name() + ".history"),
                         workload.historyOf(result.obstacle().partition()) + result.describe());
             }
-            // Too hard for the checker is no violation; the log tells how often it comes.
+            // A history that is too hard for the checker is not a violation. The log shows how often that happens.
             violations.add(workload.violation(result));
         }
         violations.removeIf(String::isEmpty);
@@ -216,7 +216,7 @@ class NemesisIT {
         return target().resolve("nemesis").resolve(String.valueOf(seed)).resolve(name);
     }
 
-    /** For whoever watches a long run; in the end the whole is written. */
+    /** Appends a line to the log, so that a long run can be watched. The whole log is written again at the end. */
     private void append(String line) {
         try {
             Files.writeString(file("nemesis.log"), line + "\n", CREATE, APPEND);

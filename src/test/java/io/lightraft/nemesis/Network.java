@@ -10,22 +10,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A network namespace for each node, all on one bridge, of which this process has an end too. The neighbour tables of
- * the nodes are ours: a node that has a wrong hardware address for another one loses what it sends to it, in silence, as
- * on a bad wire, while the other direction still works.
+ * A network namespace for each node, all on one bridge to which this process is connected too. This class controls the
+ * nodes' neighbour tables. If a node has a wrong hardware address for another, its packets to that node are silently
+ * lost, as on a bad wire, while the other direction still works.
  *
- * <p>All names have this process's id in them. {@link #close} takes everything away; so does the next network, for
- * processes that were killed before they could.
+ * <p>All names contain this process's id. {@link #close} removes everything. If the process is killed first, the next
+ * network removes the leftovers.
  */
 public final class Network implements AutoCloseable {
 
     private static final String PREFIX = "lightraft-";
     private static final Pattern NAMESPACE = Pattern.compile(PREFIX + "(\\d+)-\\d+\\b.*");
     private static final Pattern LINK = Pattern.compile("lr(\\d+)[bn]\\d*(@.*)?");
-    /** What is sent there is lost. */
+    /** A hardware address that nobody has. Packets sent to it are lost. */
     public static final String NOBODY = "02:00:00:00:ff:fe";
 
-    /** Reserved for tests of networks (RFC 2544). */
+    /** The address range that RFC 2544 reserves for network tests. */
     private static final String SUBNETS = "198.18.";
 
     private static final int ME = 254;
@@ -35,7 +35,11 @@ public final class Network implements AutoCloseable {
     private final String subnet;
     private final int[][] cuts;
 
-    /** @throws IOException when namespaces can't be made here, with the reason */
+    /**
+     * Creates the namespaces and the bridge.
+     *
+     * @throws IOException with the reason, if namespaces can't be created here
+     */
     public Network(int nodes) throws IOException {
         this.nodes = nodes;
         cuts = new int[nodes][nodes];
@@ -80,7 +84,7 @@ public final class Network implements AutoCloseable {
         return PREFIX + pid + "-" + node;
     }
 
-    /** What one node sends to the other is lost, until {@link #mend} was called as often. */
+    /** Drops the packets from one node to the other, until {@link #mend} has been called as often as this method. */
     void cut(int from, int to) throws IOException {
         if (cuts[from][to]++ == 0) {
             neighbour(from, to, NOBODY);
@@ -93,7 +97,7 @@ public final class Network implements AutoCloseable {
         }
     }
 
-    /** Pulls the plug: neither nodes nor clients reach it. */
+    /** Disconnects the node, so that neither other nodes nor clients reach it. */
     void unplug(int node) throws IOException {
         Shell.run("ip", "link", "set", link(node), "down");
     }
@@ -102,7 +106,7 @@ public final class Network implements AutoCloseable {
         Shell.run("ip", "link", "set", link(node), "up");
     }
 
-    /** What is sent to the node and by it goes through a thin wire; what waits too long is dropped. */
+    /** Limits the node's bandwidth in both directions. Packets that wait too long are dropped. */
     void slow(int node, String rate, String latency) throws IOException {
         String[] filter = {"root", "tbf", "rate", rate, "burst", "4kb", "latency", latency};
         Shell.run(concat(new String[] {"tc", "qdisc", "replace", "dev", link(node)}, filter));
@@ -114,7 +118,7 @@ public final class Network implements AutoCloseable {
         Shell.run("tc", "-n", namespace(node), "qdisc", "delete", "dev", "e0", "root");
     }
 
-    /** Ends what still runs in the namespaces, too. */
+    /** Removes the network, and ends any process still running in its namespaces. */
     @Override
     public void close() {
         for (int node = 0; node < nodes; node++) {

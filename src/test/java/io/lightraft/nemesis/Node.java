@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 
-/** A node as a process in its namespace, again and again. */
+/** A node that runs as a process in its namespace, and can be restarted. */
 final class Node {
 
     final int index;
@@ -22,7 +22,9 @@ final class Node {
     private @Nullable Process process;
     private boolean frozen;
 
-    /** @param jar a copy nobody builds over meanwhile */
+    /**
+     * @param jar a copy of the jar, which no build overwrites during the run
+     */
     Node(int index, String namespace, Path directory, Path jar) {
         this.index = index;
         this.directory = directory;
@@ -44,19 +46,19 @@ final class Node {
         frozen = false;
     }
 
-    /** Runs as a process, frozen or not. */
+    /** Whether the process is alive, frozen or not. */
     boolean runs() {
         Process now = process;
         return now != null && now.isAlive();
     }
 
-    /** Whether it ended by itself. */
+    /** Whether the process exited by itself. */
     boolean gaveUp() {
         Process now = process;
         return now != null && !now.isAlive();
     }
 
-    /** SIGKILL. */
+    /** Kills the process with SIGKILL. */
     void kill() throws InterruptedException {
         Process old = process;
         process = null;
@@ -67,10 +69,10 @@ final class Node {
     }
 
     /**
-     * SIGTERM.
+     * Stops the process with SIGTERM.
      *
-     * @return its exit code: 0, or 143 when the JVM had not come to our code yet; -1 if it did not end in time and was
-     *     killed
+     * @return the exit code: 0, or 143 if the JVM had not reached our code yet; -1 if the process did not exit in time
+     *     and was killed
      */
     int terminate(int patienceSeconds) throws IOException, InterruptedException {
         Process old = process;
@@ -83,7 +85,7 @@ final class Node {
         return exit;
     }
 
-    /** All it ever wrote, as when its disk was replaced by a new one. Not while it runs. */
+    /** Deletes all the node's data, as if its disk were replaced. The node must be down. */
     void loseDisk() throws IOException {
         try (var files = Files.newDirectoryStream(directory.resolve("data"), "lightraft-" + index + ".*")) {
             for (Path file : files) {
@@ -104,7 +106,7 @@ final class Node {
         }
     }
 
-    /** Lines that a node never writes as long as it is sound, whatever happens around it: errors, stack traces. */
+    /** Returns the log lines that a healthy node never writes, whatever happens around it: errors and stack traces. */
     List<String> complaints() throws IOException {
         try (var lines = Files.lines(output)) {
             return lines.filter(line -> !line.matches("\\S+ (INFO|WARN)  ?node=.*"))
@@ -113,7 +115,7 @@ final class Node {
         }
     }
 
-    /** How often it has taken over a snapshot. */
+    /** Returns how many snapshots the node has installed. */
     long snapshotsInstalled() throws IOException {
         try (var lines = Files.lines(output)) {
             return lines.filter(line -> line.contains("installed the snapshot") || line.contains("finished the inst"))

@@ -17,13 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** Values that are written, replaced if they are what they are believed to be, and read. No value is written twice. */
+/** Writes, reads and compare-and-sets registers. No value is written twice. */
 final class RegisterWorkload extends Workload<Value<Long>, Input<Long>, Output<Long>> {
 
     private static final int REGISTERS = 4;
 
     private final AtomicLong values = new AtomicLong();
-    /** What somebody saw last, mostly still true. */
+    /** The value that a client last saw in each register. It is usually still current. */
     private final Map<String, Long> seen = new ConcurrentHashMap<>();
 
     RegisterWorkload() {

@@ -5,12 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.util.List;
 
-/** Short commands of the operating system. */
+/** Runs short operating system commands. */
 public final class Shell {
 
     private Shell() {}
 
-    /** @throws IOException with what the command said, if it can't be started or fails */
+    /**
+     * Runs a command and returns its output.
+     *
+     * @throws IOException with the command's output, if it can't be started or fails
+     */
     public static String run(String... command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
@@ -26,12 +30,12 @@ public final class Shell {
         return said;
     }
 
-    /** Runs what may fail because its work is done already. */
+    /** Runs a command and ignores a failure, since its work may already be done. */
     public static void attempt(String... command) {
         try {
             run(command);
         } catch (IOException nothingToDo) {
-            // As it should be.
+            // There was nothing to do.
         }
     }
 

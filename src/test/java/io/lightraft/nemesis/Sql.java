@@ -3,24 +3,28 @@ package io.lightraft.nemesis;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client's way to the database. Whatever happens to it, it says what is known of the outcome. */
+/** A client's access to the database. Whatever happens, it reports what is known about the outcome. */
 interface Sql extends AutoCloseable {
 
     enum Fate {
-        /** Done, and this is the answer. */
+        /** The statement was done and answered. */
         DONE,
-        /** The statement failed by itself, in the same way on every node; a transaction with it changed nothing. */
+        /**
+         * The statement itself failed, in the same way on every node. A transaction that contained it changed nothing.
+         */
         FAILED,
-        /** Not done, and it never will be. */
+        /** The statement was not done, and never will be. */
         REFUSED,
-        /** Nobody knows. */
+        /** The outcome is unknown. */
         UNKNOWN
     }
 
     /**
-     * @param affected of each statement of a write
-     * @param rows of a read
-     * @param text as it came, for people
+     * The answer to a read or a write.
+     *
+     * @param affected the rows affected by each statement of a write
+     * @param rows the rows of a read
+     * @param text the raw answer, for messages
      */
     record Reply(Fate fate, List<Long> affected, List<List<String>> rows, String text) {
 
@@ -28,7 +32,7 @@ interface Sql extends AutoCloseable {
             return new Reply(fate, List.of(), List.of(), text);
         }
 
-        /** Rows changed by the only statement, of a write that was done. */
+        /** Returns how many rows a successful write of one statement changed. */
         long changed() {
             if (affected.size() != 1) {
                 throw new IllegalStateException("an answer to one statement was expected: " + text);
@@ -37,16 +41,16 @@ interface Sql extends AutoCloseable {
         }
     }
 
-    /** Several statements are one transaction. */
+    /** Runs a write. Several statements run as one transaction. */
     Reply write(String... statements);
 
-    /** Linearizable. */
+    /** Runs a linearizable read. */
     Reply read(String query);
 
-    /** Whether it can run several statements as one transaction. */
+    /** Whether this client can run several statements as one transaction. */
     boolean transactions();
 
-    /** One that goes on statement by statement; null where that can't be done. */
+    /** Returns an interactive transaction, or null if this client has none. */
     default @Nullable Transaction transaction() {
         return null;
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction that goes on statement by statement, in a session of its own. Before COMMIT was sent nothing of it can
- * ever be seen, however it ends.
+ * An interactive transaction in its own session. However it ends, none of its changes may be visible unless COMMIT was
+ * sent.
  */
 final class Transaction implements AutoCloseable {
 
@@ -28,7 +28,7 @@ final class Transaction implements AutoCloseable {
         this.timeoutMillis = timeoutMillis;
     }
 
-    /** REFUSED: the transaction is over. DONE: this is what was answered, be it an error of the statement. */
+    /** Runs a statement. REFUSED means that the transaction is over. DONE carries the answer, even an SQL error. */
     Reply run(String statement) {
         try {
             if (session == null) {
@@ -49,7 +49,7 @@ final class Transaction implements AutoCloseable {
         }
     }
 
-    /** DONE, REFUSED or UNKNOWN. */
+    /** Commits. The fate is DONE, REFUSED or UNKNOWN. */
     Reply commit() {
         NcSession open = session;
         if (open == null) {
@@ -72,14 +72,14 @@ final class Transaction implements AutoCloseable {
     }
 
     /**
-     * Has a process type all of it, and kills that process with SIGKILL somewhere on the way.
+     * Has a process type the statements, and kills it with SIGKILL at a random point.
      *
-     * @return REFUSED when COMMIT was not sent
+     * @return REFUSED if COMMIT was not sent
      */
     Fate killedWithin(List<String> statements, Random random) throws IOException, InterruptedException {
         int typed = 1 + random.nextInt(statements.size());
         String connect = "exec 3<>/dev/tcp/" + node.getAddress().getHostAddress() + "/" + node.getPort();
-        // Without a reader of what is answered, the kernel resets the connection when the process dies.
+        // Nobody reads the answers, so the kernel resets the connection when the process dies.
         Process person = new ProcessBuilder("bash", "-c", connect + " && exec cat >&3")
                 .redirectError(Redirect.DISCARD)
                 .start();
@@ -97,7 +97,7 @@ final class Transaction implements AutoCloseable {
         return typed == statements.size() ? Fate.UNKNOWN : Fate.REFUSED;
     }
 
-    /** Hangs up in the middle of it, if it is not over. */
+    /** Hangs up, even in the middle of the transaction. */
     @Override
     public void close() {
         NcSession open = session;

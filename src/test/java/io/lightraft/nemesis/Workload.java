@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Objects in tables that clients write and read, and what they saw of them. Time is cut into epochs of some seconds,
- * each with objects of its own, so that the histories of single objects stay short however long the whole takes.
+ * Objects in tables that clients write and read, and the history of what the clients saw. Time is divided into epochs
+ * of a few seconds, each with its own objects. This keeps each object's history short, however long the run is.
  */
 abstract class Workload<S, I, O> {
 
@@ -33,16 +33,18 @@ abstract class Workload<S, I, O> {
         this.model = each.perKey();
     }
 
-    /** What to run before the clients start. */
+    /** Returns the statements to run before the clients start. */
     abstract List<String> schema(int epochs);
 
-    /** One operation of one client; says whether it was answered. */
+    /** Runs one operation of one client, and returns whether it was answered. */
     abstract boolean step(int client, Sql sql, int epoch, Random random);
 
     /** Reads all objects of an epoch, in one statement. */
     abstract boolean readAll(int client, Sql sql, int epoch);
 
-    /** @param answer what the model answers, from a reply that is DONE or FAILED */
+    /**
+     * @param answer converts a DONE or FAILED reply to the model's output
+     */
     final boolean record(int client, String key, I input, Supplier<Sql.Reply> call, Function<Sql.Reply, O> answer) {
         long id = history.called(client, new KeyedInput<>(key, input));
         Sql.Reply reply = call.get();
@@ -51,13 +53,13 @@ abstract class Workload<S, I, O> {
             case DONE, FAILED -> history.returned(id, answer.apply(reply));
             case REFUSED -> history.neverHappened(id);
             case UNKNOWN -> {
-                // It stays open, so that it may take effect at any time, or never.
+                // The operation stays open, so it may take effect at any time, or never.
             }
         }
         return reply.fate() == Sql.Fate.DONE || reply.fate() == Sql.Fate.FAILED;
     }
 
-    /** One read of several objects at the same moment. */
+    /** Records one read that sees several objects at the same moment. */
     final boolean recordAll(
             int client,
             List<KeyedInput<I>> inputs,
@@ -78,7 +80,7 @@ abstract class Workload<S, I, O> {
         return done;
     }
 
-    /** A read that failed has shown nothing, whatever the reason. */
+    /** Runs a read. A failed read has observed nothing, whatever the reason. */
     final Sql.Reply read(Sql sql, String query) {
         Sql.Reply reply = sql.read(query);
         if (reply.fate() != Sql.Fate.FAILED) {
@@ -88,12 +90,12 @@ abstract class Workload<S, I, O> {
         return Sql.Reply.without(Sql.Fate.REFUSED, reply.text());
     }
 
-    /** What reads failed with, in words of the nodes, and how often. */
+    /** Returns the error messages of failed reads, and how often each occurred. */
     final Map<String, Integer> failedReads() {
         return failedReads;
     }
 
-    /** A reply to a write that can't fail by itself. */
+    /** Checks the reply to a write whose SQL can't fail, and returns it. */
     static Sql.Reply sound(Sql.Reply reply) {
         if (reply.fate() == Sql.Fate.FAILED) {
             throw new IllegalStateException("a statement that can't fail failed: " + reply.text());
@@ -130,7 +132,7 @@ abstract class Workload<S, I, O> {
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** @return why the history is wrong; empty if it is right, or too hard to tell */
+    /** Returns why the history is wrong, or an empty string if it is right or too hard to check. */
     final String violation(Result<?, ?, ?> result) {
         return result.verdict() == Verdict.NOT_LINEARIZABLE ? name + ": " + result.describe() : "";
     }

@@ -1,6 +1,6 @@
 /**
- * Real processes on a real network of their own, which are killed, frozen and cut off while clients write and read; then
- * what the clients saw is checked.
+ * Runs real processes on their own network, and kills, freezes and cuts them off while clients write and read. Then
+ * checks what the clients saw.
  */
 @NullMarked
 package io.lightraft.nemesis;

@@ -11,7 +11,7 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** openapi.yaml, as far as the running endpoints can be held against it. */
+/** The parts of openapi.yaml that can be checked against the running endpoints. */
 public final class OpenApiDocument {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -22,7 +22,7 @@ public final class OpenApiDocument {
         root = JSON.valueToTree(new Yaml().<Object>load(yaml));
     }
 
-    /** All operations whose path begins so, in the order of the document. */
+    /** Returns the operations whose path starts with the prefix, in document order. */
     public List<Operation> operations(String prefix) {
         List<Operation> operations = new ArrayList<>();
         root.get("paths").forEachEntry((path, item) -> {
@@ -52,7 +52,7 @@ public final class OpenApiDocument {
             this.definition = definition;
         }
 
-        /** Who may call it. */
+        /** Returns the role that a caller needs. */
         public String role() {
             return definition.path("x-role").asString("admin");
         }
@@ -86,7 +86,7 @@ public final class OpenApiDocument {
             return example.isString() ? example.asString() : example.isMissingNode() ? "" : example.toString();
         }
 
-        /** The document knows that status with that type, and each field of the answer. */
+        /** Asserts that the document describes this status with this content type, and each field of the answer. */
         public void assertTells(int status, String contentType, String answer) {
             JsonNode responses = definition.get("responses");
             JsonNode response = resolve(

@@ -66,7 +66,7 @@ class RequestMemoryTests {
         }
     }
 
-    /** False when it was told busy. */
+    /** Waits for the request. Returns false if it was refused as busy. */
     private static boolean isDone(CompletableFuture<Void> request) {
         try {
             request.get(10, TimeUnit.SECONDS);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** What {@code backups} and {@code restore} say where somebody has been at the files. */
+/** Tests what {@code backups} and {@code restore} report when backup files were changed or deleted. */
 class ArchiveCommandsTests {
 
     @TempDir
@@ -34,7 +34,7 @@ class ArchiveCommandsTests {
     private Path restored;
     private Branch branch;
 
-    /** Copies of index 2 and 5, and a piece of the log for each entry from 2 to 8. */
+    /** Saves copies at indexes 2 and 5, and one piece of the log for each entry from 2 to 8. */
     @BeforeEach
     void save() throws IOException {
         backup = directory.resolve("backup");
@@ -88,7 +88,7 @@ class ArchiveCommandsTests {
         assertThat(run("backups", backup, "--check").exitCode()).isEqualTo(1);
     }
 
-    /** Also of the newest part, which no copy of the state has yet. */
+    /** The check must also cover the newest part of the log, which is in no copy yet. */
     @Test
     void aPieceThatWasCutIsNamedWithWhatIsLeft() throws IOException {
         String last = branch.pieces().get(6).path();
@@ -122,7 +122,7 @@ class ArchiveCommandsTests {
         assertThat(restored).doesNotExist();
     }
 
-    /** Each saves to a place that another one uses, too. */
+    /** Each cluster saves to a place that another cluster uses too. */
     @Test
     void ofSeveralClustersTheRightOneIsRestored() throws Exception {
         String other;

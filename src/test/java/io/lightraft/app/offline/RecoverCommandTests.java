@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code recover} does to the files of a node, and when it refuses to; whole clusters are in RecoverIT. */
+/** Tests what {@code recover} does to a node's files, and when it refuses. RecoverIT tests whole clusters. */
 class RecoverCommandTests {
 
     private static final ConfState THREE = ConfState.ofVoters(List.of(1L, 2L, 3L));
@@ -100,7 +100,7 @@ class RecoverCommandTests {
             assertThat(log.lastIndex()).isEqualTo(LAST + 1);
             assertThat(log.initialHardState()).isEqualTo(new HardState(1_000_007, 0, 40));
         }
-        // As a kill behind the last step would leave it: without the note's end the node could never vote.
+        // A kill after the last step would leave this file. Unless it is removed, the node can never vote.
         Files.writeString(cluster.driver().snapshots(1).resolve("admission"), "1 99\n");
         assertThat(recover("--node.index=1", "--yes")).isZero();
         assertThat(said).contains("the only voter already");
@@ -124,7 +124,7 @@ class RecoverCommandTests {
         assertThat(said).contains("other nodes add themselves").doesNotContain("/admin/members");
     }
 
-    /** An administrator gives the command as root, while the node runs as a user of its own. */
+    /** An administrator runs the command as root, while the node runs as its own user. */
     @Test
     void whatRootWritesBelongsToTheUserWhoseDataItIs() throws Exception {
         UserPrincipal user =

@@ -85,7 +85,7 @@ class SkipCommandTests {
         if (process.waitFor(5, TimeUnit.SECONDS)) {
             assertThat(process.exitValue()).isEqualTo(1);
         } else {
-            stop(); // two stopped before the third, which was starting, had heard that the entry is committed
+            stop(); // two nodes stopped before the third, still starting, learned that the entry is committed
         }
         assertThat(complaints())
                 .allMatch(line -> line.contains("index " + index + " can't be applied")
@@ -105,7 +105,7 @@ class SkipCommandTests {
                     .until(
                             () -> client.send(HttpRequest.newBuilder(read).build(), BodyHandlers.ofString())
                                     .body(),
-                            reply -> reply.contains("[[2]]")); // linearizable, so it has applied all
+                            reply -> reply.contains("[[2]]")); // linearizable, so the node has applied everything
         }
         stop();
         List<String> first = state(0);
@@ -114,7 +114,7 @@ class SkipCommandTests {
         assertThat(state(2)).isEqualTo(first);
     }
 
-    // It knows that the entry is committed, and meets it before it is ready.
+    // The node knows that the entry is committed, and reaches it before it is ready.
     @Test
     void aNodeThatCantGoOnWhileItStartsEndsItsProcess() throws Exception {
         start();
@@ -166,7 +166,7 @@ class SkipCommandTests {
                 DurableLogOptions.DEFAULTS);
     }
 
-    /** Behind the last entry of the longest logs; the others get it from those. */
+    /** Appends the bad entry to the longest logs. The other nodes get it by replication. */
     private long plant() {
         long last = 0;
         for (int node = 0; node < 3; node++) {
@@ -249,7 +249,7 @@ class SkipCommandTests {
         return Files.readString(directory.resolve("output"));
     }
 
-    /** Without the tests' classes, whose logging is another. */
+    /** Returns the class path without the test classes, which bring a different logging configuration. */
     private static String classPath() {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.contains("test-classes"))

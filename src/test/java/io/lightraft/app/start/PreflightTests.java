@@ -18,7 +18,7 @@ class PreflightTests {
     @TempDir
     Path directory;
 
-    /** As a node or a command leaves it that root has run. */
+    /** Running a node or a command as root leaves such a file. */
     @Test
     void aDatabaseThatCantBeWrittenToIsToldBeforeTheStart() throws IOException {
         String toml = TestCluster.toml(2).replace("data/test", directory + "/test");

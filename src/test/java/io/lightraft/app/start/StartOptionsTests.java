@@ -25,7 +25,7 @@ class StartOptionsTests {
         assertThat(options(Map.of()).config()).isEqualTo(Path.of("lightraft.toml"));
     }
 
-    /** As the pods of a StatefulSet do, and machines that share one file. */
+    /** The pods of a StatefulSet rely on this, and so do machines that share one file. */
     @Test
     void withoutAnIndexAMachineRunsTheNodeThatHasItsName(@TempDir Path directory) throws Exception {
         StringBuilder file = new StringBuilder("[cluster]\nname = \"x\"\ninsecurePeers = true\ninsecureClients = true\n"
@@ -52,7 +52,7 @@ class StartOptionsTests {
                 .containsExactly(pods.nodes().get(2));
     }
 
-    /** Where only one is described, a second machine must not take itself for the same node. */
+    /** If the file describes only one node, a second machine must not take itself for that node. */
     @Test
     void whereNodesHaveAPatternTheNameDecidesEvenBeyondTheCount(@TempDir Path directory) throws Exception {
         ClusterConfig one = ConfigFile.load(Files.writeString(
@@ -86,7 +86,7 @@ class StartOptionsTests {
                 .isEqualTo("1");
     }
 
-    /** The pom hands on an empty property by default. */
+    /** The pom passes an empty property by default. */
     @Test
     void anEmptyIndexCountsAsNone() {
         assertThat(options(Map.of("node.index", "", "lightraft.config", ""))).isEqualTo(options(Map.of()));

@@ -27,7 +27,7 @@ class StartupFailureTests {
 
     private static final NodeConfig NODE = TestCluster.of(1).nodes().get(0);
 
-    /** As each part of Lightraft defines exceptions of its own. */
+    /** Stands for the exceptions that each part of Lightraft defines for itself. */
     private static final class StorageBelongsToOthers extends RuntimeException {
         StorageBelongsToOthers(String message) {
             super(message);
@@ -56,7 +56,7 @@ class StartupFailureTests {
                 .isEqualTo(new StartupFailure("node 0 can't start: disk on fire", false));
     }
 
-    /** Their message is the bare path. */
+    /** The message of these exceptions is only the path. */
     @Test
     void aFileThatCantBeUsedIsToldWithWhatIsWrongWithIt() {
         assertThat(List.of(

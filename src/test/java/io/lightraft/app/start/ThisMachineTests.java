@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ThisMachineTests {
 
-    /** As with a service of systemd, which has no HOSTNAME, on a machine that is in neither /etc/hosts nor DNS. */
+    /** A systemd service has no HOSTNAME, and its machine may be in neither /etc/hosts nor DNS. */
     @Test
     void hasItsNameThoughNobodyCanLookItUp(@TempDir Path directory) throws IOException {
         Path kernel = Files.writeString(directory.resolve("hostname"), "db-1.nowhere.invalid\n");

@@ -1,4 +1,4 @@
-/** The way to a node, without a node. */
+/** Tests of the driver's Hrana client that need no node. */
 @NullMarked
 package io.lightraft.jdbc.hrana;
 

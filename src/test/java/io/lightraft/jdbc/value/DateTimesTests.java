@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Dates and times, in a JVM whose zone has a summer. */
+/** Tests dates and times in a JVM whose zone has daylight saving time. */
 class DateTimesTests {
 
     private static final DateTimes TEXT = new DateTimes(ZoneOffset.UTC, false);
@@ -80,7 +80,7 @@ class DateTimesTests {
         assertThat(TEXT.time("10:11:12.000", null)).isEqualTo(Time.valueOf("10:11:12"));
     }
 
-    /** When Vienna's clocks were five minutes behind today's zone. */
+    /** At that date Vienna's clocks were five minutes off today's zone. */
     @Test
     void datesOfOldAreKeptToo() throws SQLException {
         java.sql.Date old = java.sql.Date.valueOf("1776-06-29");

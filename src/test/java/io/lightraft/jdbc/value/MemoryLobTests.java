@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What programs ask of a {@code Blob} or {@code Clob}. */
+/** Tests the methods that programs call on a {@code Blob} or {@code Clob}. */
 class MemoryLobTests {
 
     @Test

@@ -1,4 +1,4 @@
-/** Conversions without a database. */
+/** Tests of value conversions that need no database. */
 @NullMarked
 package io.lightraft.jdbc.value;
 

@@ -207,14 +207,14 @@ class LoginTests {
         users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
         users.save("app", UserRole.READ, null, TIMEOUT);
         Map<String, Long> cpuNanos = new HashMap<>();
-        // In turn, and the quickest of each: the first ones are not compiled yet.
+        // Try the names in turn and keep the fastest time of each: the first rounds run before JIT compilation.
         for (int round = 0; round < 4; round++) {
             for (String name : List.of("ann", "nobody", "app", Users.FIRST, "")) {
                 cpuNanos.merge(name, cpuNanosOfWrongLogin(name), Math::min);
             }
         }
         long known = cpuNanos.get("ann");
-        // Without a hash it would be a thousandth.
+        // A login that skipped the hash would take a thousandth of the time.
         assertThat(cpuNanos.values()).allSatisfy(nanos -> assertThat(nanos).isBetween(known / 3, known * 3));
     }
 
@@ -240,7 +240,7 @@ class LoginTests {
     void manyRequestsWithOnePasswordCostOneHash() {
         users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
         users.save("bob", UserRole.READ, "battery staple", TIMEOUT);
-        login.byHeader(basic("bob", "battery staple"), HERE); // also compiles it
+        login.byHeader(basic("bob", "battery staple"), HERE); // also warms up the JIT
         long start = System.nanoTime();
         login.byPassword("bob", "battery staple", HERE);
         long oneHash = System.nanoTime() - start;
@@ -256,7 +256,7 @@ class LoginTests {
         assertThat(System.nanoTime() - start).isLessThan(50 * oneHash);
     }
 
-    /** Each takes 0.1 s and more, one after the other, on purpose. */
+    /** Password checks are slow on purpose: each takes at least 0.1 s, and they run one at a time. */
     @Test
     void nobodyIsCheckedAnewWhenSomebodyElseChanges() {
         users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
@@ -275,7 +275,7 @@ class LoginTests {
                 .isEqualTo(UserRole.WRITE);
     }
 
-    /** A node that is behind hears of earlier changes with its own. */
+    /** A lagging node learns of earlier changes only when its own change is applied. */
     @Test
     void aPasswordThatWasChangedDoesNotComeBackWithARoleThatAnotherNodeGives() {
         Map<String, String> registry = new TreeMap<>();

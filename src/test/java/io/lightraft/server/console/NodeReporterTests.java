@@ -35,7 +35,7 @@ class NodeReporterTests {
             ReplicaStatus.Counts.NONE,
             List.of());
 
-    /** As one on the network does. Consoles ask each second, and every node. */
+    /** A network disk can hang, and each console asks every node once a second. */
     @Test
     void nobodyWaitsForADiskThatHangsButTheFirst() throws Exception {
         CompletableFuture<NodeReporter.Findings> disk = new CompletableFuture<>();

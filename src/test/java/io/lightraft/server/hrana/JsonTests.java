@@ -20,7 +20,7 @@ class JsonTests {
                 + "}".repeat(3_000)
                 + "}]}}";
         AtomicReference<Throwable> refusal = new AtomicReference<>();
-        // As those that take requests.
+        // Use the same kind of thread that handles requests.
         Thread thread = new DaemonThreads(NodeId.of(0), "http")
                 .newThread(() -> refusal.set(catchThrowable(
                         () -> Json.read(body.getBytes(StandardCharsets.UTF_8), HranaRequestBody.class))));

@@ -41,7 +41,7 @@ class RequestOptionsTests {
                 .hasMessageContaining("?timeout=" + timeout + "&level=" + level);
     }
 
-    /** Others take SQLITE_BUSY for what it is: nothing was done. */
+    /** Other clients get SQLITE_BUSY, which they rightly take to mean that nothing was done. */
     @Test
     void onlyOurOwnDriverHearsThatThereIsNoLeader() {
         RuntimeException failure = new ReplicaException.NoLeader("no leader");

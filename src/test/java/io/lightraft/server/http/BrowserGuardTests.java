@@ -60,7 +60,7 @@ class BrowserGuardTests extends HttpApiTestBase {
     void aPageCantEmbedAnAnswer() throws IOException {
         String image = "Sec-Fetch-Site: cross-site\r\nSec-Fetch-Mode: no-cors\r\nSec-Fetch-Dest: image\r\n";
         assertThat(http.send("GET /db/backup HTTP/1.1", image, "").status()).isEqualTo(403);
-        // Typed into the address bar, or a link.
+        // The user typed the URL into the address bar, or followed a link.
         String link = "Sec-Fetch-Site: cross-site\r\nSec-Fetch-Mode: navigate\r\n";
         assertThat(http.send("GET /readyz HTTP/1.1", link, "").status()).isEqualTo(200);
     }

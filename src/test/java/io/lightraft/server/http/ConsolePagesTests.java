@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The console's files, as a port with users gives them to anybody. */
+/** Tests the console's files, which the port serves to anybody even if it requires a login. */
 class ConsolePagesTests {
 
     private static final String BROWSER = "Accept: text/html,application/xhtml+xml,*/*;q=0.8\r\n";

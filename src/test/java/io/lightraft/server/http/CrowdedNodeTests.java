@@ -35,7 +35,7 @@ class CrowdedNodeTests {
     @TempDir
     Path directory;
 
-    /** As applications with large pools do to a node that has lost the majority. */
+    /** Applications with large pools crowd a node like this when it has lost the majority. */
     @Test
     void whoWaitsToWriteLeavesRoomForWhoAsksHowTheNodeIs() throws Exception {
         TestStatus status = new TestStatus();
@@ -77,7 +77,7 @@ class CrowdedNodeTests {
             assertThat(http.post("/v2/pipeline", "{}").body()).contains("SQLITE_BUSY", "Nothing was done");
             assertThat(http.post("/v2/pipeline", run(reader, "SELECT 1")).body())
                     .contains("SQLITE_BUSY");
-            // All may be waiting for it.
+            // A COMMIT must get through, since all the others may be waiting for it.
             assertThat(http.post("/v2/pipeline", run(writer, "COMMIT")).body()).contains("\"type\":\"ok\"");
             assertThat(http.get("/readyz?noleader").status()).isEqualTo(200);
 

@@ -113,7 +113,7 @@ class ExecuteEndpointTests extends HttpApiTestBase {
         assertThat(reply.body()).isEqualTo("{\"results\":[{}]}");
     }
 
-    /** Text that isn't UTF-8 would be stored with a question mark for each letter that Java can't read. */
+    /** Text that isn't UTF-8 would be stored with a question mark for each character that Java can't decode. */
     @Test
     void takesTextAsItsClientSaysThatItIsWritten() throws IOException {
         execute("[\"CREATE TABLE t(a)\"]");
@@ -131,7 +131,7 @@ class ExecuteEndpointTests extends HttpApiTestBase {
                 .contains("[[\"Zoë\"]]");
     }
 
-    /** rqlite-js sends it again whenever a connection is cut. */
+    /** rqlite-js repeats a request whenever its connection is cut. */
     @Test
     void aWriteWhoseAnswerTakesTooMuchMemoryIsNoInvitationToRepeatIt() throws IOException {
         engine.failBehindWrite(new OutOfMemoryError("Java heap space"));
@@ -142,7 +142,7 @@ class ExecuteEndpointTests extends HttpApiTestBase {
 
     @Test
     void readsTheBodyOfAForm() throws IOException {
-        // What curl -d sends: a servlet's getParameter would swallow it.
+        // curl -d sends this content type. A servlet's getParameter would consume the body.
         RawHttp.Reply reply = http.send(
                 "POST /db/execute?timings= HTTP/1.1",
                 "Content-Type: application/x-www-form-urlencoded\r\n",
@@ -285,7 +285,7 @@ class ExecuteEndpointTests extends HttpApiTestBase {
         assertThat(reply.header("Retry-After")).isEqualTo(retryAfter);
     }
 
-    /** By which clients of the queue wait for all before it. */
+    /** Clients of the queue send an empty list to wait for all earlier writes. */
     @Test
     void anEmptyListMayBeWaitedFor() throws Exception {
         assertThat(http.post("/db/execute?queue&wait", "[]").body())

@@ -27,12 +27,12 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.context.support.AnnotationConfigWebApplicationContext;
 
-/** A real server on a port of its own, with SQLite behind it; shared by the classes that extend this. */
+/** A real server on its own port, backed by SQLite. The subclasses share it. */
 abstract class HttpApiTestBase {
 
     static final SqliteEngine engine = new SqliteEngine();
     static final TestStatus status = new TestStatus();
-    /** Whose database is backed up and loaded. */
+    /** The node whose database is backed up and loaded. */
     static SingleNode node;
 
     static List<Route> routes = List.of();
@@ -40,7 +40,7 @@ abstract class HttpApiTestBase {
 
     RawHttp http;
 
-    /** What the actuator needs of a node. */
+    /** The parts of a node that the actuator needs. */
     @Configuration(proxyBeanMethods = false)
     static class Node {
 

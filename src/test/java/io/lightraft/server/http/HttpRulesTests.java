@@ -84,7 +84,7 @@ class HttpRulesTests extends HttpApiTestBase {
                 "q=SELECT+5+%+2|invalid URL escape: write % itself as %25",
             })
     void saysWhatIsWrongWithAQueryStringBeforeAnythingElse(String query, String message) throws IOException {
-        // Neither the method nor the body is right either.
+        // The method and the body are wrong too.
         RawHttp.Reply reply = http.get("/db/execute?" + query);
         assertThat(reply.status()).isEqualTo(400);
         assertThat(reply.body()).isEqualTo(message + "\n");
@@ -148,7 +148,9 @@ class HttpRulesTests extends HttpApiTestBase {
         assertProblem(http.get("/db/query?q=" + "a".repeat(70_000)), 414);
     }
 
-    /** A title and a sentence in JSON, nothing of the server or its language, no page. */
+    /**
+     * Asserts that the reply is JSON with a title and a sentence. It is no HTML page, and hides the server and Java.
+     */
     private static void assertProblem(RawHttp.Reply reply, int status) {
         assertThat(reply.status()).as(reply.body()).isEqualTo(status);
         assertThat(reply.header("Content-Type")).startsWith("application/problem+json");

@@ -66,7 +66,7 @@ class LoadEndpointTests extends HttpApiTestBase {
     @Test
     void whereNothingComesNothingIsReplaced() throws Exception {
         http.post("/db/load?replace", "CREATE TABLE t(a);");
-        // So curl sends a file that isn't there.
+        // curl sends an empty body for a file that does not exist.
         RawHttp.Reply refused = http.post("/db/load?replace", "");
         assertThat(refused.status()).isEqualTo(400);
         assertThat(refused.body()).isEqualTo("there is nothing to load. Is the file there? Nothing was changed.\n");

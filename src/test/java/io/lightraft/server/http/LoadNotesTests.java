@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is to be said of a database that was loaded all the same. */
+/** Tests the warnings about a database that was loaded in spite of them. */
 class LoadNotesTests extends HttpApiTestBase {
 
     @TempDir

@@ -32,7 +32,7 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.web.HttpRequestHandler;
 import org.springframework.web.context.support.AnnotationConfigWebApplicationContext;
 
-/** Each path of the http port, with each kind of user. A new path is tried without a word here. */
+/** Tries each path of the http port with each kind of user. New paths are picked up automatically. */
 @ExtendWith(OutputCaptureExtension.class)
 class LoginGuardTests extends HttpApiTestBase {
 

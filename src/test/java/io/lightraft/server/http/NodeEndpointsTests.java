@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What rqlite's clients and its shell look for before they send SQL. */
+/** Tests the endpoints that rqlite's clients and shell call before they send SQL. */
 class NodeEndpointsTests extends HttpApiTestBase {
 
     private JsonNode json(String path) throws Exception {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node tells about itself: the actuator's raft and health, and readyz. */
+/** Tests what a node reports about itself: the actuator's raft and health endpoints, and readyz. */
 class NodeStateTests extends HttpApiTestBase {
 
     @ParameterizedTest

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The document and the endpoints of SQL tell the same; {@code AdminTests} has those of the administration. */
+/** The OpenAPI document matches the SQL endpoints. {@code AdminTests} checks the admin endpoints. */
 class OpenApiTests extends HttpApiTestBase {
 
     private OpenApiDocument document() throws IOException {

@@ -266,7 +266,7 @@ class QueryEndpointTests extends HttpApiTestBase {
 
     @Test
     void answersAFailureOfTheWholeWithItsStatusWhileNothingHasLeft() throws IOException {
-        // The rows that were written by then are taken back.
+        // The rows written before the failure are discarded.
         for (int rows : new int[] {0, 3}) {
             engine.failNext(new ReplicaException.NoLeader("no quorum: 1 of 3 voters reachable"), rows);
             RawHttp.Reply reply = http.post("/db/query", numbers(10));

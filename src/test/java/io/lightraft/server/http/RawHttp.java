@@ -12,10 +12,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** HTTP by hand: sends exactly what it is given. */
+/** A hand-written HTTP client that sends exactly what it is given. */
 final class RawHttp {
 
-    /** Header names in lower case. */
+    /** An HTTP response. The header names are in lower case. */
     record Reply(int status, Map<String, String> headers, String body) {
 
         String header(String name) {
@@ -37,7 +37,9 @@ final class RawHttp {
         return send("POST " + target + " HTTP/1.1", "", body);
     }
 
-    /** @param charset in which the body is sent, and said to be if it is named */
+    /**
+     * @param charset the body's encoding, which Content-Type states only if {@code named} is true
+     */
     Reply postText(String target, String body, Charset charset, boolean named) throws IOException {
         String type = "text/plain" + (named ? ";charset=" + charset : "");
         String head = "POST " + target + " HTTP/1.1\r\nHost: n\r\nContent-Type: " + type + "\r\nContent-Length: "
@@ -45,7 +47,9 @@ final class RawHttp {
         return exchange((head + body).getBytes(charset), false);
     }
 
-    /** @param headers lines, each with its CRLF; host and the body's length are added */
+    /**
+     * @param headers header lines, each with its CRLF; Host and Content-Length are added
+     */
     Reply send(String requestLine, String headers, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         String length = bytes.length == 0 ? "" : "Content-Length: " + bytes.length + "\r\n";
@@ -56,7 +60,9 @@ final class RawHttp {
         return exchange(request, false);
     }
 
-    /** @param ends whether nothing follows, whatever the request has announced */
+    /**
+     * @param ends whether the client sends nothing more, whatever the request has announced
+     */
     Reply exchange(String request, boolean ends) throws IOException {
         return exchange(request.getBytes(StandardCharsets.UTF_8), ends);
     }

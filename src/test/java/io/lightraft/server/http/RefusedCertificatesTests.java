@@ -38,7 +38,7 @@ class RefusedCertificatesTests {
     @TempDir
     private Path directory;
 
-    /** A client that tries again and again fills no log. Another node's in the same process has one of its own to say. */
+    /** A client that keeps retrying must not fill the log. But each port in the same process logs its own line. */
     @Test
     void aClientThatDoesNotTakeTheCertificateLeavesOneLineForEachPort(CapturedOutput log) throws Exception {
         TlsFiles node = new Authority().issue(directory.resolve("node"), UnaryOperator.identity());
@@ -49,7 +49,7 @@ class RefusedCertificatesTests {
         }
     }
 
-    /** Such as a probe without {@code scheme: HTTPS}. */
+    /** A Kubernetes probe without {@code scheme: HTTPS} makes this mistake. */
     @Test
     void whoForgetsToEncryptIsToldSoAndLeavesNothingInTheLog() throws Exception {
         List<String> failures = new CopyOnWriteArrayList<>();

@@ -32,14 +32,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client that sends all of its request before it reads hears why it is refused, whoever refuses it. */
+/** A client that sends its whole request before reading still gets the refusal, whichever layer refuses it. */
 @Timeout(60)
 class RefusedRequestsTests {
 
     private static final int BODY_BYTES = 4 << 20;
     private static final String ADMIN = "Authorization: Basic YWRtaW46c2VjcmV0LW9mLWFkbWlu\r\n";
 
-    /** Request line and headers, and the status that they get, each from another part of the server. */
+    /** The expected status for each request line with headers. A different part of the server refuses each one. */
     private static final Map<String, Integer> REFUSALS = new LinkedHashMap<>();
 
     static {
@@ -78,7 +78,7 @@ class RefusedRequestsTests {
         assertThat(answers).isEqualTo(expected);
     }
 
-    /** By the servlet, and before that. */
+    /** One request is refused by the servlet, the other before it gets there. */
     @Test
     void hearsItWhenTheConnectionIsEncrypted() throws Exception {
         Tls tls = Tls.of(new Authority().issue(directory, UnaryOperator.identity()));
@@ -103,7 +103,7 @@ class RefusedRequestsTests {
         }
     }
 
-    /** Byte by byte, a client could keep a thread for days. */
+    /** A client that sends one byte at a time could hold a thread for days. */
     @Test
     void isNotWaitedForWithoutEnd() throws Exception {
         ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
@@ -125,11 +125,11 @@ class RefusedRequestsTests {
         try {
             out.write('x');
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // ends it
+            throw new UncheckedIOException(e); // cancels the scheduled task
         }
     }
 
-    /** @return the status; 0 when the client can't tell, as its connection broke */
+    /** Sends a request and returns the status, or 0 if the connection broke before the client could read it. */
     private static int answer(HttpListener listener, @Nullable Tls tls, String head, boolean chunked) {
         InetAddress here = InetAddress.getLoopbackAddress();
         try (Socket client = tls == null
@@ -178,7 +178,7 @@ class RefusedRequestsTests {
         out.flush();
     }
 
-    /** Reads the head of an answer, and its body. */
+    /** Reads a whole response and returns its status. */
     private static int status(Socket client) throws IOException {
         BufferedReader in =
                 new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.ISO_8859_1), 1);

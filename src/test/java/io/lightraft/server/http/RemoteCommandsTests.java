@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code backup} and {@code load}, as typed behind {@code java -jar lightraft.jar}. */
+/** Tests the commands {@code backup} and {@code load} of {@code java -jar lightraft.jar}. */
 class RemoteCommandsTests extends HttpApiTestBase {
 
     @TempDir
@@ -43,7 +43,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
 
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
-    /** Holds a port at which nobody listens. */
+    /** Reserves a port on which nobody listens. */
     private final Socket unused = new Socket();
 
     private String nobody;
@@ -196,7 +196,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
 
                 assertThat(run(BackupCommand.NAME, url, file)).isEqualTo(1);
                 assertThat(run(BackupCommand.NAME, "--url=" + url, file)).isEqualTo(1);
-                assertThat(run(LoadCommand.NAME, address(), url)).isEqualTo(1); // taken for the file
+                assertThat(run(LoadCommand.NAME, address(), url)).isEqualTo(1); // the URL is taken as the file name
 
                 assertThat(errors.toString(UTF_8)).as(url).doesNotContain("cret", "word@");
             }

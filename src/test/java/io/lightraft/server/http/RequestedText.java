@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** How a request is answered that asked for {@code blob_array}. */
+/** Formats results as the answer to a request with {@code blob_array}. */
 public final class RequestedText {
 
     private RequestedText() {}

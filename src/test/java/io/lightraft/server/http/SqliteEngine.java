@@ -30,7 +30,7 @@ import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
 import org.sqlite.core.SafeStmtPtr;
 
-/** SQL without a cluster: one SQLite database in memory. Fails as a whole when a test says so. */
+/** An engine without a cluster: one SQLite database in memory. A test can make a whole request fail. */
 final class SqliteEngine implements SqlEngine {
 
     private Connection connection = open();
@@ -42,7 +42,7 @@ final class SqliteEngine implements SqlEngine {
     private volatile @Nullable String lastKey;
     private volatile boolean clientGone;
 
-    /** An empty database, no failure ahead. */
+    /** Empties the database and cancels any planned failure. */
     synchronized void reset() throws SQLException {
         connection.close();
         connection = open();
@@ -51,17 +51,17 @@ final class SqliteEngine implements SqlEngine {
         clientGone = false;
     }
 
-    /** The next request is answered with this failure as a whole. */
+    /** Makes the whole next request fail with this exception. */
     void failNext(RuntimeException newFailure) {
         failure = newFailure;
     }
 
-    /** The next write is done, and this is what comes of its answer. */
+    /** Lets the next write succeed, and then throws this error instead of answering. */
     void failBehindWrite(Error newError) {
         error = newError;
     }
 
-    /** The next request fails as a whole, after this many rows of its first result. */
+    /** Makes the whole next request fail after this many rows of its first result. */
     void failNext(RuntimeException newFailure, int afterRows) {
         failure = newFailure;
         failureAfterRows = afterRows;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Node 1 has a stream, whose requests come to node 0. It begins an answer, and then says nothing any more. */
+/** Requests for a stream of node 1 arrive at node 0. Node 1 begins its answer and then goes silent. */
 class StreamForwardingTests {
 
     private static final int ROWS_BYTES = 30_000;
@@ -38,7 +38,7 @@ class StreamForwardingTests {
     private ServerSocket other;
     private CompletableFuture<Void> hungUp;
     private HttpListener listener;
-    /** Whether node 1 hangs up after a few bytes instead. */
+    /** Whether node 1 hangs up after a few bytes instead of going silent. */
     private volatile boolean breaksEarly;
 
     @BeforeEach
@@ -72,7 +72,7 @@ class StreamForwardingTests {
         other.close();
     }
 
-    /** Ends when it is left alone. */
+    /** Plays node 1: sends half an answer, and returns when the other side hangs up. */
     private void answerHalf() {
         try (Socket socket = other.accept()) {
             InputStream in = socket.getInputStream();
@@ -86,7 +86,7 @@ class StreamForwardingTests {
             socket.getOutputStream().write((head + "\r\n\r\n" + "x".repeat(ROWS_BYTES)).getBytes(UTF_8));
             in.readAllBytes();
         } catch (IOException e) {
-            // It is reset, as the rest of the answer is not wanted.
+            // The connection is reset, because the rest of the answer is not wanted.
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A node's state as a test sets it. */
+/** A node's status that a test can set. */
 final class TestStatus implements Supplier<ReplicaStatus> {
 
     private volatile ReplicaStatus status = leading();
@@ -29,7 +29,9 @@ final class TestStatus implements Supplier<ReplicaStatus> {
                 new ReplicaStatus.MemberStatus(member(2), false, false, 0L, 42L, false));
     }
 
-    /** @param httpAddress of this node */
+    /**
+     * @param httpAddress this node's HTTP address
+     */
     static ReplicaStatus reachedAt(String httpAddress) {
         Member member = new Member(NodeId.of(0), "127.0.0.1:6453", "127.0.0.1:56453", httpAddress);
         return leading(new ReplicaStatus.MemberStatus(member, true, true, 42L, 0L, true));

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What people see who type SQL. */
+/** Tests what users see when they type SQL. */
 class ConversationTests extends ListenerTestSupport {
 
     @Test

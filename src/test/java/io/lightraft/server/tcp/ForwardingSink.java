@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Hands everything on; tests look at what passes. */
+/** Forwards every call to another sink, so that tests can observe the calls. */
 class ForwardingSink implements ResultSink {
 
     private final ResultSink sink;

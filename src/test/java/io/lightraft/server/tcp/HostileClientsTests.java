@@ -29,12 +29,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever a client sends, or doesn't read, the others notice nothing. */
+/** Whatever one client sends or fails to read, the other clients notice nothing. */
 class HostileClientsTests extends ListenerTestSupport {
 
     private static final String ENDLESS_ROWS = "SELECT 1";
 
-    /** Rows without end, for as long as somebody takes them. */
+    /** An engine that produces rows for as long as the client reads them. */
     private final class EndlessEngine extends SqliteFileEngine {
 
         final AtomicLong rows = new AtomicLong();
@@ -134,7 +134,7 @@ class HostileClientsTests extends ListenerTestSupport {
         await().until(() -> engine.end.get() != null);
     }
 
-    /** One statement that gives no rows and runs until it is cancelled. */
+    /** An engine whose statement returns no rows and runs until it is cancelled. */
     private final class SilentEngine extends SqliteFileEngine {
 
         final CountDownLatch cancelled = new CountDownLatch(1);
@@ -184,7 +184,7 @@ class HostileClientsTests extends ListenerTestSupport {
         }
     }
 
-    /** As less does, or a program that has something else to do. */
+    /** The pager less reads late, and so does a program that is busy with something else. */
     @ParameterizedTest
     @CsvSource({"false, true", "true, false"})
     @Tag("thorough")
@@ -276,7 +276,7 @@ class HostileClientsTests extends ListenerTestSupport {
                     public void row(@Nullable Object[] values) throws IOException {
                         super.row(values);
                         if (++seen == rows) {
-                            // Everything that is still held now is held by the session.
+                            // Whatever survives this collection is held by the session.
                             System.gc();
                             mostUsed.set(runtime.totalMemory() - runtime.freeMemory());
                         }

@@ -20,7 +20,7 @@ import org.slf4j.MDC;
 
 class ListenerLifecycleTests extends ListenerTestSupport {
 
-    /** Statements that take until {@link #finish} is counted down. */
+    /** An engine whose statements run until {@link #finish} is counted down. */
     private final class SlowEngine extends SqliteFileEngine {
 
         final CountDownLatch started = new CountDownLatch(1);
@@ -61,7 +61,7 @@ class ListenerLifecycleTests extends ListenerTestSupport {
         assertThatThrownBy(() -> NcClient.dial(listener.port())).isInstanceOf(IOException.class);
     }
 
-    /** Several times: the kernel keeps a port open for as long as a thread is in a call that accepts. */
+    /** The test repeats, because the kernel keeps a port open as long as a thread is blocked in accept. */
     @RepeatedTest(25)
     void onceStoppedNobodyCanConnect() throws IOException {
         QueryListener listener = listen();
@@ -103,7 +103,7 @@ class ListenerLifecycleTests extends ListenerTestSupport {
             assertThat(client.readToEnd()).isEmpty();
         } finally {
             engine.finish.countDown();
-            // The statement still has to leave its file before the file can go.
+            // The statement must close its file before the file can be deleted.
             await().until(() -> engine.finished.getCount() == 0);
         }
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A listener over a real SQLite file on a free port of the loopback, as node 1 of three. */
+/** Runs a listener as node 1 of three, with a real SQLite file and a free loopback port. */
 public abstract class ListenerTestSupport {
 
     static final String RED = "\u001B[31m";
@@ -27,7 +27,7 @@ public abstract class ListenerTestSupport {
     /** Nobody has to log in. */
     static final Login NOBODY = new Login(TestUsers.of(null));
 
-    /** Small limits, so that tests reach them: 10,000 bytes a statement, 600 sessions, half a second for a write. */
+    /** Limits small enough for tests to reach: 10,000 bytes per statement, 600 sessions, half a second per write. */
     static final QueryListenerOptions OPTIONS = new QueryListenerOptions(10_000, 600, 500, 10_000, 5_000);
 
     static final ReplicaStatus STATUS = new ReplicaStatus(
@@ -70,7 +70,7 @@ public abstract class ListenerTestSupport {
         return listener;
     }
 
-    /** Where everybody has to log in. */
+    /** Starts a listener at which every client has to log in. */
     QueryListener listen(Login login) throws IOException {
         return listen(login, null);
     }
@@ -94,7 +94,11 @@ public abstract class ListenerTestSupport {
         return NcClient.connect(listen().port());
     }
 
-    /** @param line of all that the client has sent */
+    /**
+     * Returns the text of an error with its line number.
+     *
+     * @param line counts all lines that the client has sent
+     */
     public static String error(String message, int line) {
         return error(message + " (line " + line + ")");
     }

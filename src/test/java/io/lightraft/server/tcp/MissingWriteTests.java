@@ -13,12 +13,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Behind a write that Lightraft refused or could not do no other runs, as it may rely on the missing one. */
+/** After a write that Lightraft refused or could not do, no other write runs: it might rely on the missing one. */
 class MissingWriteTests extends ListenerTestSupport {
 
     private QueryListener listener;
 
-    /** Has no leader for whatever names the table {@code away}, and refuses what names {@code closed}. */
+    /** Statements that name the table {@code away} find no leader, and those that name {@code closed} are refused. */
     @BeforeEach
     void listenWithoutLeader() throws IOException {
         SqliteFileEngine engine = new SqliteFileEngine(directory) {

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import javax.net.SocketFactory;
 
-/** What nc is to the listener: bytes in, bytes out. Reads give up after ten seconds. */
+/** Acts like nc: sends bytes and receives bytes. Reads time out after ten seconds. */
 final class NcClient implements AutoCloseable {
 
     static final String PROMPT = "lightraft=# ";
@@ -50,13 +50,13 @@ final class NcClient implements AutoCloseable {
         socket.getOutputStream().write(bytes);
     }
 
-    /** Sends a line with a semicolon at its end, and gives the answer without the prompt and the lines of errors. */
+    /** Sends a line with a semicolon. Returns the answer without the prompt and without line numbers in errors. */
     String ask(String line) throws IOException {
         send(line + ";\n");
         return LINE_OF_ERROR.matcher(readUntil(PROMPT)).replaceAll("");
     }
 
-    /** What comes before {@code end}, which is read too. */
+    /** Reads through {@code end} and returns the text before it. */
     String readUntil(String end) throws IOException {
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         char last = end.charAt(end.length() - 1);
@@ -73,12 +73,12 @@ final class NcClient implements AutoCloseable {
         }
     }
 
-    /** All until the server ends the connection. */
+    /** Reads everything until the server closes the connection. */
     String readToEnd() throws IOException {
         return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** Reads on and throws away, counting. */
+    /** Discards the rest of the input and returns the number of bytes. */
     long skipToEnd() throws IOException {
         return in.transferTo(OutputStream.nullOutputStream());
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The program itself, where it is installed. */
+/** Tests with the real nc program, if it is installed. */
 class NcProgramTests extends ListenerTestSupport {
 
     private String nc = "";

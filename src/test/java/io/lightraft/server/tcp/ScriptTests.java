@@ -15,7 +15,7 @@ class ScriptTests extends ListenerTestSupport {
         return run(script.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What comes behind the greeting. */
+    /** Sends the script and returns the output after the greeting. */
     private String run(byte[] script) throws IOException {
         try (NcClient client = connect()) {
             client.send(script);

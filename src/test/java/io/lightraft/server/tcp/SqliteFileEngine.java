@@ -21,7 +21,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** SQL over a plain SQLite file, without a cluster: a connection for each request, rows handed on as they are found. */
+/** An engine on a plain SQLite file, without a cluster. It opens a connection per request and streams the rows. */
 class SqliteFileEngine implements SqlEngine {
 
     private final String url;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StatementReaderTests {
 
-    /** Writes down what it is given. */
+    /** Records what the reader passes to it. */
     private static final class Pieces implements StatementReader.Receiver {
 
         private final List<String> pieces = new ArrayList<>();

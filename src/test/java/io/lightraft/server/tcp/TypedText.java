@@ -6,7 +6,7 @@ import io.lightraft.sql.state.Oracle;
 import java.io.IOException;
 import java.io.StringWriter;
 
-/** How an nc session shows the result of its first line. */
+/** Formats a result as an nc session shows it for its first line. */
 public final class TypedText {
 
     private TypedText() {}

@@ -18,7 +18,7 @@ class StmtTests {
                 null);
     }
 
-    /** Values are bound by name without the prefix, so one of them would be lost. */
+    /** Values are bound by name without the prefix, so one of the two values would be lost. */
     @Test
     void namesThatDifferOnlyInTheirPrefixCantHaveTwoValues() {
         assertThat(with("x", "x").statement("SELECT :a, @a").named()).isEqualTo(Map.of("a", "x"));
