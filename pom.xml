@@ -23,31 +23,31 @@
     <tomcat.version>11.0.30</tomcat.version>
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <night-config.version>3.8.3</night-config.version>
-    <!-- The last line of CodeMirror that needs no bundler. -->
+    <!-- The last CodeMirror series that needs no bundler. -->
     <codemirror.version>5.65.19</codemirror.version>
     <uplot.version>1.6.30</uplot.version>
     <archunit.version>1.5.1</archunit.version>
-    <!-- The last one that runs on JDK 17. -->
+    <!-- The last version that runs on JDK 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Empty = every node of lightraft.toml in one process; -Dnode.index=N hands N to the application. -->
     <node.index/>
     <!-- Extra options for the JVM of spring-boot:run. -->
     <run.jvmArguments/>
-    <!-- Tests with this tag are left out of ./mvnw verify, which takes minutes; the profile "thorough" runs them too. -->
+    <!-- Tests with this tag are skipped so that ./mvnw verify takes only minutes; the profile "thorough" runs them. -->
     <excludedGroups>thorough</excludedGroups>
     <!-- Whether generated tests try all of their seeds, or a few. -->
     <thorough>false</thorough>
-    <!-- The quick build ends before the second compiler of the JVM pays: a quarter less work. -->
+    <!-- The quick build ends before the JVM's C2 compiler pays off. This saves a quarter of the work. -->
     <test.jvmArguments>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</test.jvmArguments>
-    <!-- So many classes of tests run at a time, in a process each: most wait for time-outs and disks half of their time. -->
+    <!-- How many test classes run at once, each in its own process. Most wait half the time for timeouts and disks. -->
     <test.forks>4</test.forks>
-    <!-- The quick build checks the format of what differs from this commit; all files take half a minute. -->
+    <!-- The quick build checks the format of files that differ from this commit; all files take half a minute. -->
     <format.since>HEAD</format.since>
     <dist>${project.build.directory}/lightraft</dist>
     <driver>${project.build.directory}/lightraft-jdbc-${project.version}</driver>
     <starter>${project.build.directory}/lightraft-spring-boot-starter-${project.version}</starter>
-    <!-- sqlite-jdbc loads a library, which JDK 24 and later warn about unless it is allowed; 17 knows the option. -->
+    <!-- sqlite-jdbc loads a library, which JDK 24 and later warn about unless it is allowed; 17 accepts the option. -->
     <native-access>--enable-native-access=ALL-UNNAMED</native-access>
   </properties>
 
@@ -89,18 +89,18 @@
       <artifactId>okhttp-jvm</artifactId>
       <version>${okhttp.version}</version>
     </dependency>
-    <!-- Makes the certificates by which nodes with a shared secret know each other. -->
+    <!-- Makes the certificates that identify nodes with a shared secret to each other. -->
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-tls</artifactId>
       <version>${okhttp.version}</version>
     </dependency>
-    <!-- Hashes of passwords. -->
+    <!-- Password hashing. -->
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-crypto</artifactId>
     </dependency>
-    <!-- lightraft.toml: a small TOML reader without dependencies of its own. -->
+    <!-- lightraft.toml: a small TOML reader with no dependencies. -->
     <dependency>
       <groupId>com.electronwill.night-config</groupId>
       <artifactId>toml</artifactId>
@@ -112,7 +112,7 @@
       <artifactId>jspecify</artifactId>
     </dependency>
 
-    <!-- The console's editor for SQL, and its plots: scripts that run as they are, without a build step. -->
+    <!-- The console's SQL editor and plots: scripts that run as they are, without a build step. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>codemirror</artifactId>
@@ -126,14 +126,14 @@
       <scope>runtime</scope>
     </dependency>
 
-    <!-- For the JDBC driver alone: it has a dialect of SQLite's for Spring Data JDBC, which brings none. -->
+    <!-- Only for the JDBC driver, which supplies the SQLite dialect that Spring Data JDBC lacks. -->
     <dependency>
       <groupId>org.springframework.data</groupId>
       <artifactId>spring-data-jdbc</artifactId>
       <scope>provided</scope>
     </dependency>
 
-    <!-- For the starter alone: its support of applications' tests. -->
+    <!-- Only for the starter's test support for applications. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>
@@ -162,13 +162,13 @@
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The pool of most Java applications, by which the JDBC driver is measured; and what else the starter brings them. -->
+    <!-- The usual Java connection pool, used to benchmark the JDBC driver, and the starter's other dependencies. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-jdbc</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A store that speaks S3 and checks signatures, in the JVM of the tests. Its clouds stay out: they would bring
+    <!-- An S3 server that checks signatures, in the test JVM. Its cloud backends are excluded: they would bring
          100 jars, and an old OkHttp. -->
     <dependency>
       <groupId>org.gaul</groupId>
@@ -190,17 +190,17 @@
         <exclusion><groupId>args4j</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
-        <!-- Its jar has a copy. -->
+        <!-- S3Proxy's jar has a copy. -->
         <exclusion><groupId>org.eclipse.jetty.ee10</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <!-- Looks at the console in Chromium, where that is installed. -->
+    <!-- Tests the console in Chromium, if it is installed. -->
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Holds the arrows between the packages. -->
+    <!-- Enforces the package dependencies. -->
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
@@ -238,7 +238,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Libraries of the tests bring annotation processors along, which nothing here needs. -->
+          <!-- Test libraries bring annotation processors that nothing here needs. -->
           <proc>none</proc>
           <compilerArgs>
             <!-- classfile: annotations of optional libraries. -->
@@ -247,7 +247,7 @@
           </compilerArgs>
         </configuration>
       </plugin>
-      <!-- One formatter, so that formatting is nobody's opinion: mvnw spotless:apply. -->
+      <!-- One formatter, so nobody argues about formatting: mvnw spotless:apply. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -263,7 +263,7 @@
         <executions>
           <execution>
             <goals><goal>check</goal></goals>
-            <!-- After the tests: whoever only wants to start a node should not wait for it. -->
+            <!-- After the tests, so that just starting a node does not wait for it. -->
             <phase>verify</phase>
             <configuration>
               <ratchetFrom>${format.since}</ratchetFrom>
@@ -275,7 +275,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- The JDBC driver and the starter have jars of their own: see "driver" and "starter" below. -->
+          <!-- The JDBC driver and the starter have their own jars: see "driver" and "starter" below. -->
           <excludes>
             <exclude>io/lightraft/jdbc/**</exclude>
             <exclude>io/lightraft/embedded/**</exclude>
@@ -291,15 +291,15 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
         <configuration>
-          <!-- The plugin's default stops the JIT at C1, which a database would feel for life. -->
+          <!-- The plugin's default stops the JIT at C1, which would slow a database for good. -->
           <optimizedLaunch>false</optimizedLaunch>
-          <!-- What only the driver and the starter are compiled with. -->
+          <!-- Needed only to compile the driver and the starter. -->
           <excludeGroupIds>org.springframework.data,org.junit.jupiter,org.junit.platform,org.opentest4j,org.apiguardian</excludeGroupIds>
           <excludes>
             <exclude><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId></exclude>
             <exclude><groupId>org.springframework</groupId><artifactId>spring-test</artifactId></exclude>
           </excludes>
-          <!-- SQLite asks the C library for the zone of each date otherwise, which takes ten times as long. -->
+          <!-- Otherwise SQLite asks the C library for each date's zone, which takes ten times as long. -->
           <environmentVariables>
             <TZ>UTC</TZ>
           </environmentVariables>
@@ -309,7 +309,7 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- target/lightraft, and the same as a tar.gz: a start script, and the jars, whose classes the JVM can archive so. -->
+      <!-- target/lightraft, also as a tar.gz: a start script and plain jars, so the JVM can archive their classes. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -341,9 +341,9 @@
           </dependency>
         </dependencies>
         <executions>
-          <!-- Error Prone finds mistakes that compile, and NullAway what @NullMarked packages promise and don't keep. All
-               files take minutes, so the quick build lints those that have changed since the checkout: that are newer than
-               mvnw. Tests go without NullAway: a null there fails its test. By itself: mvnw test-compile antrun:run@lint. -->
+          <!-- Error Prone finds mistakes that compile, and NullAway finds null errors in @NullMarked packages. All
+               files take minutes, so the quick build lints only those changed since the checkout, meaning newer than
+               mvnw. Tests skip NullAway: a null there fails its test. To run it alone: mvnw test-compile antrun:run@lint. -->
           <execution>
             <id>lint</id>
             <phase>verify</phase>
@@ -367,7 +367,7 @@
                       -Xep:UnnecessaryLambda:OFF"/>
                   <filterchain><striplinebreaks/></filterchain>
                 </loadresource>
-                <!-- Two halves of the source at once, each against the classes of the build. -->
+                <!-- Lints two halves of the source in parallel, each against the built classes. -->
                 <property name="half" value="io/lightraft/backup/ io/lightraft/raft/ io/lightraft/sql/ io/lightraft/storage/ io/lightraft/transport/"/>
                 <macrodef name="lint">
                   <attribute name="source" default="main"/>
@@ -441,7 +441,7 @@
               </target>
             </configuration>
           </execution>
-          <!-- lightraft-jdbc: a part of this project's classes with a pom of its own, so that applications get one jar
+          <!-- lightraft-jdbc: some of this project's classes with their own pom, so that applications get one jar
                and none of the server's dependencies. A module would need a parent above this pom. -->
           <execution>
             <id>driver</id>
@@ -463,7 +463,7 @@
               </target>
             </configuration>
           </execution>
-          <!-- lightraft-spring-boot-starter, in the same way: a node's classes, without those that make a server of it, and
+          <!-- lightraft-spring-boot-starter, in the same way: a node's classes, without the server's classes, and
                without its settings, which would become the application's. -->
           <execution>
             <id>starter</id>
@@ -523,7 +523,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- After the plugin above, as it installs what that one has made in the same phase. -->
+      <!-- Must follow the plugin above: it installs what that plugin builds in the same phase. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
@@ -590,7 +590,7 @@
   </build>
 
   <profiles>
-    <!-- All there is: ./mvnw verify -Pthorough. Who names tests, with -Dtest=, gets all of them, too. -->
+    <!-- Runs everything: ./mvnw verify -Pthorough. Naming tests with -Dtest= also activates it. -->
     <profile>
       <id>thorough</id>
       <activation>

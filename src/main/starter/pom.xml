@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The starter's own: what a node needs of other projects. Where an application has a version of its own for one of them,
-     that is taken. The build fills the versions in. -->
+<!-- The starter's pom: the libraries that a node needs. If an application sets its own version of one,
+     that version wins. The build fills in the versions. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -38,7 +38,7 @@
       <artifactId>sqlite-jdbc</artifactId>
       <version>@sqlite@</version>
     </dependency>
-    <!-- The port between the nodes. No module of Spring Boot's, by which an application would become one for the web. -->
+    <!-- The port between the nodes. Not Spring Boot's module, which would make the application a web application. -->
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>
       <artifactId>tomcat-embed-core</artifactId>
@@ -50,18 +50,18 @@
       <artifactId>okhttp-jvm</artifactId>
       <version>@okhttp@</version>
     </dependency>
-    <!-- Makes the certificates by which nodes with a shared secret know each other. -->
+    <!-- Makes the certificates that identify nodes with a shared secret to each other. -->
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-tls</artifactId>
       <version>@okhttp@</version>
     </dependency>
-    <!-- What the nodes say to each other. -->
+    <!-- JSON messages between nodes. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- SQL over HTTP, and its logins, where lightraft.http-port opens the port. -->
+    <!-- SQL over HTTP, and its logins, if lightraft.http-port opens the port. -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-web</artifactId>
