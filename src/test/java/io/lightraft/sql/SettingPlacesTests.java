@@ -190,8 +190,7 @@ class SettingPlacesTests {
         List<String> shown = new ArrayList<>();
         try (PlainSqlite plain = new PlainSqlite(plainFile)) {
             for (String sql : script) {
-                if (way == Way.ATOMIC_REQUEST
-                        && shown.size() == 2) { // leading settings count as before BEGIN
+                if (way == Way.ATOMIC_REQUEST && shown.size() == 2) { // leading settings count as before BEGIN
                     plain.result(Statement.of("BEGIN"));
                 }
                 Statement statement = Statement.of(sql.replace(" READONLY", ""));
