@@ -91,7 +91,7 @@ final class Errors {
                 case TIMED_OUT:
                     return timedOut(e);
                 case CANCELLED:
-                    return new SQLTimeoutException("The statement was cancelled.", "57014", 9, e);
+                    return new SQLTimeoutException(ServerError.CANCELLED.message(), "57014", 9, e);
                 default:
             }
         }

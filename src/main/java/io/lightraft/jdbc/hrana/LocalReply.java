@@ -82,7 +82,9 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
 
     @Override
     public void failed(int step, ServerError error) {
-        collected.add(new Failed(step, error));
+        // The node calls every interrupt a timeout, and its answer may overtake the cut that a cancel makes.
+        boolean cancelled = call.isCancelled() && error.is(ServerError.CANCELLED.code());
+        collected.add(new Failed(step, cancelled ? ServerError.CANCELLED : error));
     }
 
     @Override

@@ -28,6 +28,10 @@ public record ServerError(
     /** Another transaction is writing, or has written since this one began to read. */
     public static final String BUSY = "SQLITE_BUSY";
 
+    /** The program has cancelled the statement. */
+    public static final ServerError CANCELLED =
+            new ServerError("The statement was cancelled.", "SQLITE_INTERRUPT", null);
+
     public static final String NO_STATEMENT = "SQL_NO_STATEMENT";
 
     /** Whether the error is specific to this node, so that another node may run the request. */
