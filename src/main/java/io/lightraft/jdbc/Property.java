@@ -1,5 +1,6 @@
 package io.lightraft.jdbc;
 
+import io.lightraft.jdbc.value.TimeoutText;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.value;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Parses timeouts such as {@code 500ms}, {@code 1.5s} and {@code 1m30s}. This is the grammar of the server's {@code
  * DurationText}, which the driver's jar doesn't have. A bare number is milliseconds, as in other JDBC drivers.
  */
-final class TimeoutText {
+public final class TimeoutText {
 
     private static final Pattern BARE = Pattern.compile("[0-9]+");
     private static final Pattern PART =
@@ -36,7 +36,7 @@ final class TimeoutText {
      *
      * @return null if the text is not a duration, or too long a one for JDBC's {@code int}
      */
-    static @Nullable Integer millis(String text) {
+    public static @Nullable Integer millis(String text) {
         String withUnit = BARE.matcher(text).matches() ? text + "ms" : text.toLowerCase(Locale.ROOT);
         if (!WHOLE.matcher(withUnit).matches()) {
             return null;
