@@ -3,7 +3,7 @@ package io.lightraft.server.console;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.id.NodeId;
-import io.lightraft.node.api.NodeHealth;
+import io.lightraft.node.api.HealthVerdict;
 import io.lightraft.node.api.NodeRole;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +47,10 @@ public record NodeReport(
         @Nullable Double unsavedSeconds) {
 
     boolean isUp() {
-        return health.equals(NodeHealth.State.UP.name());
+        return health.equals(HealthVerdict.State.UP.name());
     }
 
     boolean isDown() {
-        return health.equals(NodeHealth.State.DOWN.name());
+        return health.equals(HealthVerdict.State.DOWN.name());
     }
 }

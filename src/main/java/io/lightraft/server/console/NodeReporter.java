@@ -1,6 +1,6 @@
 package io.lightraft.server.console;
 
-import io.lightraft.node.api.NodeHealth;
+import io.lightraft.node.api.HealthVerdict;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.sql.file.Directories;
 import io.lightraft.sql.latency.Latencies;
@@ -86,7 +86,7 @@ public final class NodeReporter {
 
     private NodeReport make() {
         ReplicaStatus now = status.get();
-        NodeHealth health = NodeHealth.of(now);
+        HealthVerdict health = HealthVerdict.of(now);
         Findings known = surroundings.get();
         WriteRate.Rate rate = writes.sample();
         File disk = Directories.of(database).toFile();
@@ -99,7 +99,7 @@ public final class NodeReporter {
                 now.commitIndex(),
                 now.lastApplied(),
                 now.lastLogIndex(),
-                (known.quarantine() == null ? health.state() : NodeHealth.State.DOWN).name(),
+                (known.quarantine() == null ? health.state() : HealthVerdict.State.DOWN).name(),
                 problems(now, health, known),
                 rate == null ? null : rate.perSecond(),
                 rate == null ? null : rate.slowestMillis(),
@@ -111,7 +111,7 @@ public final class NodeReporter {
                 known.unsavedSeconds());
     }
 
-    private static List<String> problems(ReplicaStatus now, NodeHealth health, Findings known) {
+    private static List<String> problems(ReplicaStatus now, HealthVerdict health, Findings known) {
         List<String> problems = new ArrayList<>();
         Stream.of(health.isDown() ? health.reason() : null, known.quarantine(), now.impediment(), now.clocks())
                 .filter(Objects::nonNull)

@@ -1,7 +1,7 @@
 package io.lightraft.server.http.actuator;
 
 import io.lightraft.id.NodeId;
-import io.lightraft.node.api.NodeHealth;
+import io.lightraft.node.api.HealthVerdict;
 import io.lightraft.node.api.ReplicaStatus;
 import org.springframework.boot.health.contributor.Health;
 
@@ -12,7 +12,7 @@ final class RaftHealth {
 
     /** Up unless a failure stopped the node: then only a restart, or a repair, helps. */
     static Health liveness(ReplicaStatus status) {
-        NodeHealth node = NodeHealth.of(status);
+        HealthVerdict node = HealthVerdict.of(status);
         if (node.isDown()) {
             return builder(node).build();
         }
@@ -28,7 +28,7 @@ final class RaftHealth {
 
     /** Up when the node knows a leader and has caught up. Out of service means that waiting is enough. */
     static Health readiness(ReplicaStatus status) {
-        Health.Builder health = builder(NodeHealth.of(status));
+        Health.Builder health = builder(HealthVerdict.of(status));
         NodeId leaderId = status.leaderId();
         if (leaderId != null) {
             health.withDetail("leaderId", leaderId.index());
@@ -40,7 +40,7 @@ final class RaftHealth {
                 .build();
     }
 
-    private static Health.Builder builder(NodeHealth node) {
+    private static Health.Builder builder(HealthVerdict node) {
         Health.Builder health = Health.status(node.state().name());
         String reason = node.reason();
         return reason == null ? health : health.withDetail("reason", reason);

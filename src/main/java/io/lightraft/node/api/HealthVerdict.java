@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason why it can't, for people; null if it is up
  */
-public record NodeHealth(State state, @Nullable String reason) {
+public record HealthVerdict(State state, @Nullable String reason) {
 
     /** The names are those of Spring Boot's actuator. Users see them. */
     public enum State {
@@ -21,17 +21,17 @@ public record NodeHealth(State state, @Nullable String reason) {
         DOWN
     }
 
-    public static NodeHealth of(ReplicaStatus status) {
+    public static HealthVerdict of(ReplicaStatus status) {
         if (status.failure() != null) {
-            return new NodeHealth(State.DOWN, "stopped: " + status.failure());
+            return new HealthVerdict(State.DOWN, "stopped: " + status.failure());
         } else if (status.impediment() != null && !status.ready()) {
-            return new NodeHealth(State.OUT_OF_SERVICE, status.impediment());
+            return new HealthVerdict(State.OUT_OF_SERVICE, status.impediment());
         } else if (status.leaderId() == null) {
-            return new NodeHealth(State.OUT_OF_SERVICE, "no leader is known");
+            return new HealthVerdict(State.OUT_OF_SERVICE, "no leader is known");
         } else if (!status.ready()) {
-            return new NodeHealth(State.OUT_OF_SERVICE, "has not caught up yet");
+            return new HealthVerdict(State.OUT_OF_SERVICE, "has not caught up yet");
         }
-        return new NodeHealth(State.UP, null);
+        return new HealthVerdict(State.UP, null);
     }
 
     public boolean isDown() {
