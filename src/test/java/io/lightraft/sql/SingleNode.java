@@ -55,6 +55,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     int proposals;
     int readIndexes;
     private final Log log;
+    private @Nullable RuntimeException nextFailure;
 
     public SingleNode(Path directory, int readerCount) {
         this(directory, readerCount, ClusterLimits.DEFAULT);
@@ -64,7 +65,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
         this(directory, readerCount, seed, TransactionLimits.DEFAULT);
     }
 
-    SingleNode(Path directory, int readerCount, ClusterLimits seed, TransactionLimits limits) {
+    public SingleNode(Path directory, int readerCount, ClusterLimits seed, TransactionLimits limits) {
         Path file = directory.resolve("data/lightraft-0.sqlite");
         machine = SqliteStateMachine.open(file, seed);
         log = new Log(machine.applied().index());
@@ -85,6 +86,11 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
         unapplied.add(log.entry(statements));
     }
 
+    /** Makes the next proposal fail with this exception, without being applied. */
+    public synchronized void failNextProposal(RuntimeException failure) {
+        nextFailure = failure;
+    }
+
     public void catchUp() {
         machine.apply(List.copyOf(unapplied));
         committed.addAll(unapplied);
@@ -100,6 +106,11 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     public synchronized CompletableFuture<List<StatementResult>> propose(byte[] command, Duration timeout) {
         if (!quorum) {
             return CompletableFuture.failedFuture(new ReplicaException.NoLeader("no quorum: 1 of 2 voters reachable"));
+        }
+        RuntimeException failure = nextFailure;
+        if (failure != null) {
+            nextFailure = null;
+            return CompletableFuture.failedFuture(failure);
         }
         proposals++;
         onProposal.run();

@@ -3,11 +3,6 @@ package io.lightraft.server.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.Session;
-import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.api.ResultSink;
-import io.lightraft.sql.command.Column;
-import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -107,17 +102,8 @@ class ConversationTests extends ListenerTestSupport {
 
     @Test
     void showsWhatTheClusterRefusesAsARedLineAndGoesOn() throws IOException {
-        SqliteFileEngine engine = new SqliteFileEngine(directory) {
-            @Override
-            public void run(Session session, Statement statement, ReadOptions options, ResultSink sink)
-                    throws IOException {
-                if (statement.sql().startsWith("INSERT")) {
-                    throw new ReplicaException.NoLeader("no quorum: 1 of 2 voters reachable.\nTry again later.");
-                }
-                super.run(session, statement, options, sink);
-            }
-        };
-        try (NcClient client = NcClient.connect(listen(engine, OPTIONS).port())) {
+        node.failNextProposal(new ReplicaException.NoLeader("no quorum: 1 of 2 voters reachable.\nTry again later."));
+        try (NcClient client = connect()) {
             assertThat(client.ask("INSERT INTO t VALUES (1); SELECT 2 AS a"))
                     .startsWith(error("no quorum: 1 of 2 voters reachable. Try again later.") + "+---+\n");
         }
@@ -125,15 +111,10 @@ class ConversationTests extends ListenerTestSupport {
 
     @Test
     void survivesABugInTheEngine() throws IOException {
-        SqliteFileEngine engine = new SqliteFileEngine(directory) {
-            @Override
-            public void run(Session session, Statement statement, ReadOptions options, ResultSink sink)
-                    throws IOException {
-                sink.columns(List.of(new Column("a", null)));
-                throw new IllegalStateException("a bug of the test's own");
-            }
-        };
-        try (NcClient client = NcClient.connect(listen(engine, OPTIONS).port())) {
+        engine.hook(call -> call.run(row -> {
+            throw new IllegalStateException("a bug of the test's own");
+        }));
+        try (NcClient client = connect()) {
             assertThat(client.ask("SELECT 1")).startsWith(RED + "Error: internal error");
             assertThat(client.ask(".timer")).isEqualTo("off\n");
         }
@@ -141,13 +122,10 @@ class ConversationTests extends ListenerTestSupport {
 
     @Test
     void survivesAResultThatDoesNotFitIntoMemory() throws IOException {
-        SqliteFileEngine engine = new SqliteFileEngine(directory) {
-            @Override
-            public void run(Session session, Statement statement, ReadOptions options, ResultSink sink) {
-                throw new OutOfMemoryError("Java heap space");
-            }
-        };
-        try (NcClient client = NcClient.connect(listen(engine, OPTIONS).port())) {
+        engine.hook(call -> {
+            throw new OutOfMemoryError("Java heap space");
+        });
+        try (NcClient client = connect()) {
             assertThat(client.ask("SELECT huge"))
                     .isEqualTo(
                             error("the result needs more memory than this node has now. Ask for less of it at once."));

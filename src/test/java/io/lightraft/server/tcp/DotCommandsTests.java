@@ -3,17 +3,11 @@ package io.lightraft.server.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.Session;
-import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.api.ResultSink;
-import io.lightraft.sql.api.WriteOptions;
-import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class DotCommandsTests extends ListenerTestSupport {
@@ -127,16 +121,7 @@ class DotCommandsTests extends ListenerTestSupport {
 
     @Test
     void consistencyShowsAndSetsTheLevelOfTheFollowingReads() throws IOException {
-        List<ReadLevel> levels = new CopyOnWriteArrayList<>();
-        SqliteFileEngine engine = new SqliteFileEngine(directory) {
-            @Override
-            public void run(Session session, Statement statement, ReadOptions options, ResultSink sink)
-                    throws IOException {
-                levels.add(options.level());
-                super.run(session, statement, options, sink);
-            }
-        };
-        try (NcClient client = NcClient.connect(listen(engine, OPTIONS).port())) {
+        try (NcClient client = connect()) {
             assertThat(client.ask(".consistency")).isEqualTo("linearizable\n");
             client.ask("SELECT 1");
             assertThat(client.ask(".consistency NONE")).isEmpty();
@@ -146,22 +131,15 @@ class DotCommandsTests extends ListenerTestSupport {
             assertThat(client.ask(".consistency eventual"))
                     .isEqualTo(error("unknown level \"eventual\"."
                             + " Usage: .consistency LEVEL, one of none, weak, auto, linearizable, strong."));
-            assertThat(levels).containsExactly(ReadLevel.LINEARIZABLE, ReadLevel.NONE, ReadLevel.NONE);
+            assertThat(engine.readOptions)
+                    .extracting(ReadOptions::level)
+                    .containsExactly(ReadLevel.LINEARIZABLE, ReadLevel.NONE, ReadLevel.NONE);
         }
     }
 
     @Test
     void levelNoneTakesALimitToHowOldItMayBe() throws IOException {
-        List<ReadOptions> seen = new CopyOnWriteArrayList<>();
-        SqliteFileEngine engine = new SqliteFileEngine(directory) {
-            @Override
-            public void run(Session session, Statement statement, ReadOptions options, ResultSink sink)
-                    throws IOException {
-                seen.add(options);
-                super.run(session, statement, options, sink);
-            }
-        };
-        try (NcClient client = NcClient.connect(listen(engine, OPTIONS).port())) {
+        try (NcClient client = connect()) {
             assertThat(client.ask(".consistency none 500MS;")).isEmpty();
             assertThat(client.ask(".consistency")).isEqualTo("none 500ms\n");
             client.ask("SELECT 1");
@@ -176,49 +154,40 @@ class DotCommandsTests extends ListenerTestSupport {
             client.ask(".consistency none");
             client.ask("SELECT 1");
         }
-        assertThat(seen).extracting(ReadOptions::freshness).containsExactly(Duration.ofMillis(500), null);
+        assertThat(engine.readOptions).extracting(ReadOptions::freshness).containsExactly(Duration.ofMillis(500), null);
     }
 
     @Test
     void onceIsAWriteWithAKey() throws IOException {
-        List<String> seen = new CopyOnWriteArrayList<>();
-        SqliteFileEngine engine = new SqliteFileEngine(directory) {
-            @Override
-            public void execute(Session session, List<Statement> statements, WriteOptions options, ResultSink sink)
-                    throws IOException {
-                String key = String.valueOf(options.idempotencyKey());
-                seen.add(key + " " + options.atomic() + " "
-                        + statements.stream().map(Statement::sql).toList());
-                switch (key) {
-                    case "reused" -> throw new KeyReusedException("came before");
-                    case "lost" -> throw new ReplicaException.OutcomeUnknown("look");
-                    case "failing" -> sink.failed(1, "no");
-                    default -> sink.changed(1, 1);
-                }
+        try (NcClient client = connect()) {
+            client.ask("CREATE TABLE t (a); CREATE TABLE u (a); INSERT INTO u VALUES (1), (2)");
+            for (int i = 0; i < 2; i++) {
+                assertThat(client.ask(".once order-17 INSERT INTO t VALUES(';');"))
+                        .isEqualTo("1 row affected\n");
             }
-        };
-        try (NcClient client = NcClient.connect(listen(engine, OPTIONS).port())) {
-            assertThat(client.ask(".once order-17 INSERT INTO t VALUES(';');")).isEqualTo("1 row affected\n");
+            assertThat(client.ask("SELECT group_concat(a) AS a FROM t")).contains("| ; |");
             assertThat(client.ask(".once order-19 CREATE TRIGGER x AFTER INSERT ON t BEGIN\nSELECT 1; END"))
-                    .endsWith("1 row affected\n");
+                    .endsWith("0 rows affected\n");
+            assertThat(client.ask(".schema t")).contains("CREATE TRIGGER x AFTER INSERT ON t BEGIN\nSELECT 1; END;");
             client.ask(".multiline off");
+            assertThat(client.ask(".once failing DELETE FROM t; DELETE FROM nosuch"))
+                    .endsWith(error("no such table: nosuch") + error("nothing of the line was done"));
             assertThat(client.ask(".ONCE order-18   DELETE FROM t; DELETE FROM u"))
-                    .isEqualTo("1 row affected\n");
-            assertThat(client.ask(".once failing DELETE FROM t; DELETE FROM u"))
-                    .isEqualTo(error("no") + error("nothing of the line was done"));
+                    .isEqualTo("1 row affected\n2 rows affected\n");
             client.ask(".multiline on");
-            assertThat(client.ask(".once reused DELETE FROM t")).isEqualTo(error("came before"));
+            assertThat(client.ask(".once order-17 DELETE FROM t"))
+                    .isEqualTo(error("the idempotency key \"order-17\" came before with another request. Nothing was"
+                            + " done; send this one with a key of its own."));
+            node.failNextProposal(new ReplicaException.OutcomeUnknown("look"));
             assertThat(client.ask(".once lost DELETE FROM t")).contains("Send it again with the same key");
             for (String incomplete : List.of(".once", ".once key", ".once key;", ".once key  ;")) {
                 assertThat(client.ask(incomplete))
                         .isEqualTo(error("a key and a statement are missing. Usage: .once KEY STATEMENT"));
             }
         }
-        assertThat(seen.subList(0, 3))
-                .containsExactly(
-                        "order-17 false [INSERT INTO t VALUES(';')]",
-                        "order-19 false [CREATE TRIGGER x AFTER INSERT ON t BEGIN\nSELECT 1; END]",
-                        "order-18 true [DELETE FROM t, DELETE FROM u]");
+        assertThat(engine.writeOptions)
+                .extracting(options -> options.idempotencyKey() + " " + options.atomic())
+                .containsSubsequence("order-17 false", "order-19 false", "order-18 true");
     }
 
     @Test

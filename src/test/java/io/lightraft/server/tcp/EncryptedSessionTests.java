@@ -17,7 +17,7 @@ class EncryptedSessionTests extends ListenerTestSupport {
     @BeforeEach
     void start() throws Exception {
         tls = Tls.of(new Authority().issue(directory.resolve("tls"), UnaryOperator.identity()));
-        listener = listen(NOBODY, tls.context().getSocketFactory());
+        listener = listen(OPTIONS, NOBODY, tls.context().getSocketFactory());
     }
 
     @Test

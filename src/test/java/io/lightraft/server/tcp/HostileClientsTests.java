@@ -3,12 +3,6 @@ package io.lightraft.server.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.lightraft.server.RequestMemory;
-import io.lightraft.sql.Session;
-import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.api.ResultSink;
-import io.lightraft.sql.command.Column;
-import io.lightraft.sql.command.Statement;
 import io.lightraft.tls.Authority;
 import io.lightraft.tls.Tls;
 import java.io.IOException;
@@ -17,12 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLSocketFactory;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,34 +24,39 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whatever one client sends or fails to read, the other clients notice nothing. */
 class HostileClientsTests extends ListenerTestSupport {
 
-    private static final String ENDLESS_ROWS = "SELECT 1";
+    private static final String ENDLESS_ROWS = WITH_ENDLESS_N + "SELECT i FROM n;\n";
 
-    /** An engine that produces rows for as long as the client reads them. */
-    private final class EndlessEngine extends SqliteFileEngine {
+    /** Returns no rows, and runs until it is cancelled or its time is up. */
+    private static final String SILENT = WITH_ENDLESS_N + "SELECT count(*) FROM n;\n";
 
-        final AtomicLong rows = new AtomicLong();
-        final AtomicReference<IOException> end = new AtomicReference<>();
+    /** Long enough for the listener to check whether the client of a silent statement is still there. */
+    private static final Duration LONG_SILENCE = Duration.ofSeconds(3);
 
-        EndlessEngine() {
-            super(directory);
-        }
+    private final AtomicLong rowsSent = new AtomicLong();
+    private final AtomicReference<IOException> sendFailure = new AtomicReference<>();
 
-        @Override
-        public void run(Session session, Statement statement, ReadOptions options, ResultSink sink) throws IOException {
-            if (!statement.sql().equals(ENDLESS_ROWS)) {
-                super.run(session, statement, options, sink);
-                return;
-            }
-            sink.columns(List.of(new Column("a", null)));
+    private void watchRows() {
+        engine.hook(call -> {
             try {
-                while (true) {
-                    sink.row(new Object[] {rows.incrementAndGet()});
-                }
+                call.run(row -> rowsSent.incrementAndGet());
             } catch (IOException e) {
-                end.set(e);
+                sendFailure.set(e);
                 throw e;
             }
-        }
+        });
+    }
+
+    /** Returns a latch that opens once the engine has returned from a call. */
+    private CountDownLatch endOfCall() {
+        CountDownLatch ended = new CountDownLatch(1);
+        engine.hook(call -> {
+            try {
+                call.run();
+            } finally {
+                ended.countDown();
+            }
+        });
+        return ended;
     }
 
     @Test
@@ -88,16 +85,16 @@ class HostileClientsTests extends ListenerTestSupport {
 
     @Test
     void aClientThatNeverReadsLosesItsSessionAndNobodyElseNotices() throws IOException {
-        EndlessEngine engine = new EndlessEngine();
-        QueryListener listener = listen(engine, OPTIONS);
+        watchRows();
+        QueryListener listener = listen();
         try (NcClient deaf = NcClient.dial(listener.port());
                 NcClient other = NcClient.connect(listener.port())) {
-            deaf.send(ENDLESS_ROWS + ";\n");
-            await().until(() -> engine.rows.get() > 1000);
-            while (engine.end.get() == null) {
+            deaf.send(ENDLESS_ROWS);
+            await().until(() -> rowsSent.get() > 1000);
+            while (sendFailure.get() == null) {
                 assertThat(other.ask("SELECT 2 AS a")).contains("| 2 |");
             }
-            assertThat(engine.end.get()).isInstanceOf(SocketException.class);
+            assertThat(sendFailure.get()).isInstanceOf(SocketException.class);
         }
     }
 
@@ -126,61 +123,34 @@ class HostileClientsTests extends ListenerTestSupport {
 
     @Test
     void aClientThatLeavesInMidQueryEndsTheQuery() throws IOException {
-        EndlessEngine engine = new EndlessEngine();
-        try (NcClient client = NcClient.connect(listen(engine, OPTIONS).port())) {
-            client.send(ENDLESS_ROWS + ";\n");
+        watchRows();
+        try (NcClient client = connect()) {
+            client.send(ENDLESS_ROWS);
             client.readUntil("| 500 |\n");
         }
-        await().until(() -> engine.end.get() != null);
-    }
-
-    /** An engine whose statement returns no rows and runs until it is cancelled. */
-    private final class SilentEngine extends SqliteFileEngine {
-
-        final CountDownLatch cancelled = new CountDownLatch(1);
-        final CountDownLatch ended;
-
-        SilentEngine() {
-            this(1);
-        }
-
-        SilentEngine(int statements) {
-            super(directory);
-            ended = new CountDownLatch(statements);
-        }
-
-        @Override
-        public void run(Session session, Statement statement, ReadOptions options, ResultSink sink) throws IOException {
-            session.setCanceller(cancelled::countDown);
-            try {
-                boolean interrupted = cancelled.await(options.timeout().toMillis(), TimeUnit.MILLISECONDS);
-                sink.failed(9, interrupted ? "interrupted" : "too long");
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            } finally {
-                ended.countDown();
-            }
-        }
+        await().until(() -> sendFailure.get() != null);
     }
 
     @Test
     void aStatementEndsWhenItsClientHasGoneThoughItHasNothingToTell() throws IOException {
-        SilentEngine engine = new SilentEngine();
-        NcClient client = NcClient.connect(listen(engine, OPTIONS).port());
-        client.send("SELECT silent;\n");
+        CountDownLatch ended = endOfCall();
+        NcClient client = connect();
+        client.send(SILENT);
         client.close();
-        await().atMost(Duration.ofSeconds(8)).until(() -> engine.ended.getCount() == 0);
-        assertThat(engine.cancelled.getCount()).isZero();
+        await().atMost(Duration.ofSeconds(8)).until(() -> ended.getCount() == 0);
     }
 
     @Test
     void aClientThatHasOnlyEndedItsInputIsWaitedForAndSeesNothingOfIt() throws IOException {
-        QueryListenerOptions options = new QueryListenerOptions(10_000, 2, 500, 3_000, 5_000);
-        SilentEngine engine = new SilentEngine();
-        try (NcClient client = NcClient.connect(listen(engine, options).port())) {
-            client.send("SELECT silent;\n");
+        limitWork(LONG_SILENCE);
+        try (NcClient client = connect()) {
+            long begun = System.nanoTime();
+            client.send(SILENT);
             client.endInput();
-            assertThat(client.readToEnd()).isEqualTo(error("too long", 1) + "lightraft=# \n");
+            assertThat(client.readToEnd()).isEqualTo(error("query timeout", 1) + "lightraft=# \n");
+            assertThat(Duration.ofNanos(System.nanoTime() - begun))
+                    .as("it was not cancelled")
+                    .isGreaterThanOrEqualTo(LONG_SILENCE);
         }
     }
 
@@ -191,29 +161,23 @@ class HostileClientsTests extends ListenerTestSupport {
     void aClientThatReadsItsAnswersLaterSeesNothingOfIt(boolean encrypted, boolean endsInput) throws Exception {
         Tls tls = Tls.of(new Authority().issue(directory.resolve("tls"), UnaryOperator.identity()));
         SSLSocketFactory sockets = encrypted ? tls.context().getSocketFactory() : null;
-        SilentEngine engine = new SilentEngine(2);
-        QueryListener listener = new QueryListener(
-                "127.0.0.1",
-                0,
-                engine,
-                RequestMemory.ofHeap(1),
-                () -> STATUS,
-                new QueryListenerOptions(10_000, 2, 500, 3_000, 5_000),
-                NOBODY,
-                sockets);
-        listener.start();
+        limitWork(LONG_SILENCE);
+        CountDownLatch ended = endOfCall();
+        QueryListener listener = listen(OPTIONS, NOBODY, sockets);
         try (NcClient client =
                 encrypted ? NcClient.connect(listener.port(), sockets) : NcClient.dial(listener.port())) {
-            client.send("SELECT silent;\nSELECT silent;\n" + (endsInput ? "" : ".quit\n"));
+            long begun = System.nanoTime();
+            client.send(SILENT + SILENT + (endsInput ? "" : ".quit\n")); // they arrive together, and are one call
             if (endsInput) {
                 client.endInput();
             }
-            await().atMost(Duration.ofSeconds(20)).until(() -> engine.ended.getCount() == 0);
+            await().atMost(Duration.ofSeconds(20)).until(() -> ended.getCount() == 0);
             assertThat(client.readToEnd())
-                    .contains(error("too long", 1), error("too long", 2))
+                    .contains(error("query timeout", 1), error("query timeout", 2))
                     .doesNotContain("\0");
-        } finally {
-            listener.stop();
+            assertThat(Duration.ofNanos(System.nanoTime() - begun))
+                    .as("neither was cancelled")
+                    .isGreaterThanOrEqualTo(LONG_SILENCE.multipliedBy(2));
         }
     }
 
@@ -265,26 +229,14 @@ class HostileClientsTests extends ListenerTestSupport {
         Runtime runtime = Runtime.getRuntime();
         System.gc();
         long before = runtime.totalMemory() - runtime.freeMemory();
-        SqliteFileEngine engine = new SqliteFileEngine(directory) {
-            @Override
-            public void run(Session session, Statement statement, ReadOptions options, ResultSink sink)
-                    throws IOException {
-                super.run(session, statement, options, new ForwardingSink(sink) {
-                    private long seen;
-
-                    @Override
-                    public void row(@Nullable Object[] values) throws IOException {
-                        super.row(values);
-                        if (++seen == rows) {
-                            // Whatever survives this collection is held by the session.
-                            System.gc();
-                            mostUsed.set(runtime.totalMemory() - runtime.freeMemory());
-                        }
-                    }
-                });
+        engine.hook(call -> call.run(row -> {
+            if (row == rows) {
+                // Whatever survives this collection is held by the session.
+                System.gc();
+                mostUsed.set(runtime.totalMemory() - runtime.freeMemory());
             }
-        };
-        try (NcClient client = NcClient.connect(listen(engine, OPTIONS).port())) {
+        }));
+        try (NcClient client = connect()) {
             client.send("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < " + rows + ")"
                     + " SELECT i, printf('%0500d', i) AS padded FROM n;\n.quit\n");
             assertThat(client.skipToEnd()).isGreaterThan(rows * 500);
@@ -295,7 +247,7 @@ class HostileClientsTests extends ListenerTestSupport {
     @Test
     void fiveHundredSessionsAtOnceAllAreServed() throws IOException {
         QueryListenerOptions patient = new QueryListenerOptions(10_000, 600, 10_000, 10_000, 5_000);
-        QueryListener listener = listen(new SqliteFileEngine(directory), patient);
+        QueryListener listener = listen(patient);
         List<NcClient> clients = new ArrayList<>();
         try {
             for (int i = 0; i < 500; i++) {
@@ -317,7 +269,7 @@ class HostileClientsTests extends ListenerTestSupport {
     @Test
     void oneSessionTooManyIsRefusedInOneLineUntilThereIsRoom() throws IOException {
         QueryListenerOptions options = new QueryListenerOptions(10_000, 2, 500, 10_000, 5_000);
-        QueryListener listener = listen(new SqliteFileEngine(directory), options);
+        QueryListener listener = listen(options);
         try (NcClient first = NcClient.connect(listener.port())) {
             try (NcClient second = NcClient.connect(listener.port())) {
                 try (NcClient third = NcClient.dial(listener.port())) {
@@ -340,7 +292,7 @@ class HostileClientsTests extends ListenerTestSupport {
     @Test
     void thousandsOfConnectionsThatDoNothingHarmNobody() throws IOException {
         QueryListenerOptions options = new QueryListenerOptions(10_000, 50, 500, 10_000, 5_000);
-        QueryListener listener = listen(new SqliteFileEngine(directory), options);
+        QueryListener listener = listen(options);
         try (NcClient first = NcClient.connect(listener.port())) {
             List<NcClient> idle = new ArrayList<>();
             try {

@@ -4,49 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.lightraft.sql.Session;
-import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.api.ResultSink;
-import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
 class ListenerLifecycleTests extends ListenerTestSupport {
 
-    /** An engine whose statements run until {@link #finish} is counted down. */
-    private final class SlowEngine extends SqliteFileEngine {
+    private static final QueryListenerOptions SHORT_GRACE = new QueryListenerOptions(10_000, 600, 500, 10_000, 100);
 
-        final CountDownLatch started = new CountDownLatch(1);
-        final CountDownLatch finish = new CountDownLatch(1);
-        final CountDownLatch finished = new CountDownLatch(1);
-        volatile String node = "";
+    private final CountDownLatch started = new CountDownLatch(1);
+    private final CompletableFuture<Void> finish = new CompletableFuture<>();
 
-        SlowEngine() {
-            super(directory);
-        }
-
-        @Override
-        public void run(Session session, Statement statement, ReadOptions options, ResultSink sink) throws IOException {
-            node = String.valueOf(MDC.get("node"));
+    /** Makes writes wait for {@link #finish} on their way to the log, where nothing cancels them. */
+    private void holdWrites() {
+        node.onProposal = () -> {
             started.countDown();
-            try {
-                finish.await();
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-            try {
-                super.run(session, statement, options, sink);
-            } finally {
-                finished.countDown();
-            }
-        }
+            finish.join();
+        };
     }
 
     @Test
@@ -71,20 +52,21 @@ class ListenerLifecycleTests extends ListenerTestSupport {
     }
 
     @Test
-    void stoppingLetsARunningStatementFinishAndStartsNoOther() throws IOException {
-        SlowEngine engine = new SlowEngine();
-        QueryListener listener = listen(engine, OPTIONS);
+    void stoppingLetsARunningStatementFinishAndStartsNoneThatCameLater() throws IOException {
+        holdWrites();
+        QueryListener listener = listen();
         try (NcClient client = NcClient.connect(listener.port())) {
-            client.send("SELECT 1 AS a; SELECT 2 AS a;\nSELECT 3 AS a;\n");
-            await().until(() -> engine.started.getCount() == 0);
+            client.send("CREATE TABLE t (a);\n");
+            await().until(() -> started.getCount() == 0);
+            client.send("SELECT 2 AS a;\nSELECT 3 AS a;\n");
             CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(listener));
             int port = listener.port();
             await().untilAsserted(
                             () -> assertThatThrownBy(() -> NcClient.dial(port)).isInstanceOf(ConnectException.class));
             assertThat(stopped).isNotDone();
-            engine.finish.countDown();
+            finish.complete(null);
             assertThat(client.readToEnd())
-                    .isEqualTo("+---+\n| a |\n+---+\n| 1 |\n+---+\n\n"
+                    .isEqualTo("0 rows affected\n" + NcClient.PROMPT + "\n"
                             + error("this node is shutting down. Connect to another one."));
             await().until(stopped::isDone);
         }
@@ -92,43 +74,31 @@ class ListenerLifecycleTests extends ListenerTestSupport {
 
     @Test
     void stoppingClosesTheConnectionOfAStatementThatTakesLongerThanTheGrace() throws IOException {
-        SlowEngine engine = new SlowEngine();
-        QueryListenerOptions options = new QueryListenerOptions(10_000, 600, 500, 10_000, 100);
-        QueryListener listener = listen(engine, options);
+        holdWrites();
+        QueryListener listener = listen(SHORT_GRACE);
         try (NcClient client = NcClient.connect(listener.port())) {
-            client.send("SELECT 1;\n");
-            await().until(() -> engine.started.getCount() == 0);
+            client.send("CREATE TABLE t (a);\n");
+            await().until(() -> started.getCount() == 0);
             CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(listener));
             await().atMost(Duration.ofSeconds(5)).until(stopped::isDone);
             assertThat(client.readToEnd()).isEmpty();
         } finally {
-            engine.finish.countDown();
-            // The statement must close its file before the file can be deleted.
-            await().until(() -> engine.finished.getCount() == 0);
+            finish.complete(null);
+            // The statement must end before its node is closed.
+            await().until(() -> listener.sessions() == 0);
         }
     }
 
     @Test
     void stoppingCancelsAStatementThatTakesLongerThanTheGraceAndTellsItsClient() throws IOException {
-        CountDownLatch started = new CountDownLatch(1);
-        SqliteFileEngine engine = new SqliteFileEngine(directory) {
-            @Override
-            public void run(Session session, Statement statement, ReadOptions options, ResultSink sink)
-                    throws IOException {
-                CompletableFuture<Void> cancelled = new CompletableFuture<>();
-                session.setCanceller(() -> cancelled.complete(null));
-                started.countDown();
-                cancelled.join();
-                sink.failed(9, "interrupted");
-            }
-        };
-        QueryListener listener = listen(engine, new QueryListenerOptions(10_000, 600, 500, 10_000, 100));
+        engine.hook(call -> call.run(row -> started.countDown()));
+        QueryListener listener = listen(SHORT_GRACE);
         try (NcClient client = NcClient.connect(listener.port())) {
-            client.send("SELECT 1;\n");
+            client.send(WITH_ENDLESS_N + "SELECT i FROM n WHERE i = 1;\n");
             await().until(() -> started.getCount() == 0);
             CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(listener));
             assertThat(client.readToEnd())
-                    .isEqualTo(error("interrupted", 1) + NcClient.PROMPT + "\n"
+                    .endsWith(error("query timeout", 1) + NcClient.PROMPT + "\n"
                             + error("this node is shutting down. Connect to another one."));
             await().until(stopped::isDone);
         }
@@ -136,11 +106,11 @@ class ListenerLifecycleTests extends ListenerTestSupport {
 
     @Test
     void statementsRunUnderTheNodesIndexInTheLog() throws IOException {
-        SlowEngine engine = new SlowEngine();
-        engine.finish.countDown();
-        try (NcClient client = NcClient.connect(listen(engine, OPTIONS).port())) {
-            client.ask("SELECT 1");
-            assertThat(engine.node).isEqualTo("1");
+        AtomicReference<String> index = new AtomicReference<>();
+        node.onProposal = () -> index.set(MDC.get("node"));
+        try (NcClient client = connect()) {
+            client.ask("CREATE TABLE t (a)");
+            assertThat(index).hasValue("1");
         }
     }
 

@@ -8,17 +8,22 @@ import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.TestUsers;
-import io.lightraft.sql.SqlEngine;
+import io.lightraft.sql.HookedEngine;
+import io.lightraft.sql.SingleNode;
+import io.lightraft.sql.file.ClusterLimits;
+import io.lightraft.sql.transaction.TransactionLimits;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a listener as node 1 of three, with a real SQLite file and a free loopback port. */
+/** Runs a listener as node 1 of three, with the real SQL engine and a free loopback port. */
 public abstract class ListenerTestSupport {
 
     static final String RED = "\u001B[31m";
@@ -29,6 +34,9 @@ public abstract class ListenerTestSupport {
 
     /** Limits small enough for tests to reach: 10,000 bytes per statement, 600 sessions, half a second per write. */
     static final QueryListenerOptions OPTIONS = new QueryListenerOptions(10_000, 600, 500, 10_000, 5_000);
+
+    /** The start of a query on the table {@code n(i)}, which counts from 1 without end. */
+    static final String WITH_ENDLESS_N = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) ";
 
     static final ReplicaStatus STATUS = new ReplicaStatus(
             NodeId.of(1),
@@ -50,7 +58,32 @@ public abstract class ListenerTestSupport {
     @TempDir
     Path directory;
 
+    SingleNode node;
+    HookedEngine engine;
+
     private final List<QueryListener> listeners = new ArrayList<>();
+
+    @BeforeEach
+    void startNode() {
+        startNode(TransactionLimits.DEFAULT);
+    }
+
+    private void startNode(TransactionLimits limits) {
+        node = new SingleNode(directory, 4, ClusterLimits.DEFAULT, limits);
+        engine = new HookedEngine(node.database);
+    }
+
+    /** Restarts the node with a limit to how long a statement may run. Call it before listening. */
+    void limitWork(Duration work) {
+        TransactionLimits usual = TransactionLimits.DEFAULT;
+        node.close();
+        startNode(new TransactionLimits(
+                usual.idleMillis(),
+                usual.contendedIdleMillis(),
+                usual.totalMillis(),
+                work.toMillis(),
+                usual.recordedBytes()));
+    }
 
     private static MemberStatus member(int id, @Nullable Long matchIndex, @Nullable Long lag) {
         Member member = new Member(
@@ -59,32 +92,21 @@ public abstract class ListenerTestSupport {
     }
 
     QueryListener listen() throws IOException {
-        return listen(new SqliteFileEngine(directory), OPTIONS);
+        return listen(OPTIONS);
     }
 
-    QueryListener listen(SqlEngine engine, QueryListenerOptions options) throws IOException {
-        QueryListener listener =
-                new QueryListener("127.0.0.1", 0, engine, RequestMemory.ofHeap(1), () -> STATUS, options, NOBODY, null);
-        listeners.add(listener);
-        listener.start();
-        return listener;
+    QueryListener listen(QueryListenerOptions options) throws IOException {
+        return listen(options, NOBODY, null);
     }
 
     /** Starts a listener at which every client has to log in. */
     QueryListener listen(Login login) throws IOException {
-        return listen(login, null);
+        return listen(OPTIONS, login, null);
     }
 
-    QueryListener listen(Login login, @Nullable SSLSocketFactory tls) throws IOException {
-        QueryListener listener = new QueryListener(
-                "127.0.0.1",
-                0,
-                new SqliteFileEngine(directory),
-                RequestMemory.ofHeap(1),
-                () -> STATUS,
-                OPTIONS,
-                login,
-                tls);
+    QueryListener listen(QueryListenerOptions options, Login login, @Nullable SSLSocketFactory tls) throws IOException {
+        QueryListener listener =
+                new QueryListener("127.0.0.1", 0, engine, RequestMemory.ofHeap(1), () -> STATUS, options, login, tls);
         listeners.add(listener);
         listener.start();
         return listener;
@@ -108,9 +130,10 @@ public abstract class ListenerTestSupport {
     }
 
     @AfterEach
-    void stopListeners() throws IOException {
+    void stopListenersAndNode() throws IOException {
         for (QueryListener listener : listeners) {
             listener.stop();
         }
+        node.close();
     }
 }

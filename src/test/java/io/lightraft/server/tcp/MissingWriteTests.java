@@ -3,11 +3,6 @@ package io.lightraft.server.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.Session;
-import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.api.ResultSink;
-import io.lightraft.sql.command.SqlErrors;
-import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,27 +13,16 @@ class MissingWriteTests extends ListenerTestSupport {
 
     private QueryListener listener;
 
-    /** Statements that name the table {@code away} find no leader, and those that name {@code closed} are refused. */
     @BeforeEach
-    void listenWithoutLeader() throws IOException {
-        SqliteFileEngine engine = new SqliteFileEngine(directory) {
-            @Override
-            public void run(Session session, Statement statement, ReadOptions options, ResultSink sink)
-                    throws IOException {
-                if (statement.sql().contains("away")) {
-                    throw new ReplicaException.NoLeader("no leader. Nothing was done; retry.");
-                }
-                if (statement.sql().contains("closed")) {
-                    sink.failed(SqlErrors.REFUSED, "closed to users");
-                } else {
-                    super.run(session, statement, options, sink);
-                }
-            }
-        };
-        listener = listen(engine, OPTIONS);
+    void listenAndCreateTable() throws IOException {
+        listener = listen();
         try (NcClient client = NcClient.connect(listener.port())) {
             client.ask("CREATE TABLE t (a)");
         }
+    }
+
+    private void nextWriteFindsNoLeader() {
+        node.failNextProposal(new ReplicaException.NoLeader("no leader. Nothing was done; retry."));
     }
 
     private long rows(NcClient client) throws IOException {
@@ -48,7 +32,8 @@ class MissingWriteTests extends ListenerTestSupport {
 
     @Test
     void noWriteRunsBehindItUntilContinueButReadsDo() throws IOException {
-        for (String missing : new String[] {"INSERT INTO away VALUES (1)", "DROP TABLE closed"}) {
+        nextWriteFindsNoLeader();
+        for (String missing : new String[] {"INSERT INTO t VALUES (0)", "DROP TABLE _lightraft_state"}) {
             try (NcClient client = NcClient.connect(listener.port())) {
                 long before = rows(client);
                 client.ask("SELECT 1; " + missing);
@@ -69,18 +54,20 @@ class MissingWriteTests extends ListenerTestSupport {
     @Test
     void theFirstErrorSaysWhatARetryNeeds() throws IOException {
         String notice = "Type .continue before the next write: it may rely on the missing one.\n";
+        nextWriteFindsNoLeader();
         try (NcClient client = NcClient.connect(listener.port())) {
-            assertThat(client.ask("INSERT INTO away VALUES (1)"))
+            assertThat(client.ask("INSERT INTO t VALUES (0)"))
                     .endsWith(error("no leader. Nothing was done; retry.") + notice);
-            assertThat(client.ask("INSERT INTO away VALUES (1)")).doesNotContain(notice);
+            assertThat(client.ask("INSERT INTO t VALUES (0)")).doesNotContain(notice);
             assertThat(client.ask(".continue")).doesNotContain(notice);
         }
     }
 
     @Test
     void ofTheRestOfADumpAFewAreToldAndTheOthersCounted() throws IOException {
+        nextWriteFindsNoLeader();
         try (NcClient client = NcClient.connect(listener.port())) {
-            client.send("INSERT INTO away VALUES (1);\n" + "INSERT INTO t VALUES (1);\n".repeat(5000));
+            client.send("INSERT INTO t VALUES (0);\n" + "INSERT INTO t VALUES (1);\n".repeat(5000));
             client.endInput();
             String answer = client.readToEnd().replace(NcClient.PROMPT, "");
             assertThat(answer).endsWith("\n5000 statements were not run\n");
@@ -91,8 +78,10 @@ class MissingWriteTests extends ListenerTestSupport {
     @Test
     void aFailedReadOrAnErrorOfSqliteHoldsNothingUp() throws IOException {
         try (NcClient client = NcClient.connect(listener.port())) {
-            assertThat(client.ask("SELECT * FROM away\n; INSERT INTO nosuch VALUES (1)"))
-                    .contains("Error");
+            node.quorum = false;
+            assertThat(client.ask("SELECT * FROM t")).contains("no quorum");
+            node.quorum = true;
+            assertThat(client.ask("INSERT INTO nosuch VALUES (1)")).isEqualTo(error("no such table: nosuch"));
             assertThat(client.ask("INSERT INTO t VALUES (1)")).isEqualTo("1 row affected\n");
         }
     }

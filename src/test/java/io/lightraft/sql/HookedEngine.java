@@ -1,0 +1,133 @@
+package io.lightraft.sql;
+
+import io.lightraft.sql.api.Description;
+import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.Statement;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards to a real engine, records the options that it gets, and lets a test step in around each call. It is for what
+ * neither SQL nor a fault of {@link SingleNode} can bring about or show.
+ */
+public final class HookedEngine implements SqlEngine {
+
+    /** Runs in place of each call that runs statements. */
+    public interface Hook {
+        void around(Call call) throws IOException;
+    }
+
+    /** A call of the real engine. */
+    public interface Call {
+
+        /** Makes the call. Before each row is passed on, {@code beforeRow} gets its number in its result, from 1. */
+        void run(LongConsumer beforeRow) throws IOException;
+
+        default void run() throws IOException {
+            run(number -> {});
+        }
+    }
+
+    /** The options of all calls but {@link #execute} and {@link #describe}, in order. */
+    public final List<ReadOptions> readOptions = new CopyOnWriteArrayList<>();
+
+    /** The options of the calls of {@link #execute}, in order. */
+    public final List<WriteOptions> writeOptions = new CopyOnWriteArrayList<>();
+
+    private final SqlEngine engine;
+    private volatile Hook hook = Call::run;
+
+    public HookedEngine(SqlEngine engine) {
+        this.engine = engine;
+    }
+
+    public void hook(Hook newHook) {
+        hook = newHook;
+    }
+
+    @Override
+    public void run(Session session, Statement statement, ReadOptions options, ResultSink sink) throws IOException {
+        readOptions.add(options);
+        hook.around(beforeRow -> engine.run(session, statement, options, new WatchedSink(sink, beforeRow)));
+    }
+
+    @Override
+    public void runLines(Session session, List<List<ParsedStatement>> lines, ReadOptions options, ResultSink sink)
+            throws IOException {
+        readOptions.add(options);
+        hook.around(beforeRow -> engine.runLines(session, lines, options, new WatchedSink(sink, beforeRow)));
+    }
+
+    @Override
+    public void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink) throws IOException {
+        readOptions.add(options);
+        hook.around(beforeRow -> engine.query(session, request, options, new WatchedSink(sink, beforeRow)));
+    }
+
+    @Override
+    public void execute(Session session, ParsedRequest request, WriteOptions options, ResultSink sink)
+            throws IOException {
+        writeOptions.add(options);
+        hook.around(beforeRow -> engine.execute(session, request, options, new WatchedSink(sink, beforeRow)));
+    }
+
+    @Override
+    public Description describe(Session session, ParsedStatement statement, ReadOptions options) throws IOException {
+        return engine.describe(session, statement, options);
+    }
+
+    @Override
+    public void close(Session session) {
+        engine.close(session);
+    }
+
+    private static final class WatchedSink implements ResultSink {
+
+        private final ResultSink sink;
+        private final LongConsumer beforeRow;
+        private long rows;
+
+        WatchedSink(ResultSink sink, LongConsumer beforeRow) {
+            this.sink = sink;
+            this.beforeRow = beforeRow;
+        }
+
+        @Override
+        public void columns(List<Column> columns) throws IOException {
+            rows = 0;
+            sink.columns(columns);
+        }
+
+        @Override
+        public void row(@Nullable Object[] values) throws IOException {
+            beforeRow.accept(++rows);
+            sink.row(values);
+        }
+
+        @Override
+        public void endOfRows() throws IOException {
+            sink.endOfRows();
+        }
+
+        @Override
+        public void changed(long rowsAffected, long lastInsertRowid) throws IOException {
+            sink.changed(rowsAffected, lastInsertRowid);
+        }
+
+        @Override
+        public void failed(int code, String message) throws IOException {
+            sink.failed(code, message);
+        }
+
+        @Override
+        public void nothing() throws IOException {
+            sink.nothing();
+        }
+    }
+}
