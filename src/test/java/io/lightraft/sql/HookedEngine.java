@@ -9,6 +9,7 @@ import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,34 @@ public final class HookedEngine implements SqlEngine {
 
     public void hook(Hook newHook) {
         hook = newHook;
+    }
+
+    /** Sets a hook that opens the returned latch once a call has ended, in whatever way. */
+    public CountDownLatch endOfCall() {
+        CountDownLatch ended = new CountDownLatch(1);
+        hook(call -> {
+            try {
+                call.run();
+            } finally {
+                ended.countDown();
+            }
+        });
+        return ended;
+    }
+
+    /** Removes the hook, and forgets the options. */
+    public void reset() {
+        hook = Call::run;
+        readOptions.clear();
+        writeOptions.clear();
+    }
+
+    public ReadOptions lastReadOptions() {
+        return readOptions.get(readOptions.size() - 1);
+    }
+
+    public WriteOptions lastWriteOptions() {
+        return writeOptions.get(writeOptions.size() - 1);
     }
 
     @Override

@@ -68,11 +68,11 @@ class ExecuteEndpointTests extends HttpApiTestBase {
     @Test
     void handsTheIdempotencyKeyOn() throws IOException {
         http.send("POST /db/execute HTTP/1.1", "Idempotency-Key: order 17\r\n", "[\"CREATE TABLE t(a)\"]");
-        assertThat(engine.lastKey()).isEqualTo("order 17");
+        assertThat(engine.lastWriteOptions().idempotencyKey()).isEqualTo("order 17");
         http.send("POST /db/execute HTTP/1.1", "Idempotency-Key: größe 😀\r\n", "[\"SELECT 1\"]");
-        assertThat(engine.lastKey()).isEqualTo("größe 😀");
+        assertThat(engine.lastWriteOptions().idempotencyKey()).isEqualTo("größe 😀");
         execute("[\"DROP TABLE t\"]");
-        assertThat(engine.lastKey()).isNull();
+        assertThat(engine.lastWriteOptions().idempotencyKey()).isNull();
         RawHttp.Reply two = http.send(
                 "POST /db/execute HTTP/1.1", "Idempotency-Key: a\r\nIdempotency-Key: b\r\n", "[\"SELECT 1\"]");
         assertThat(two.status()).isEqualTo(400);
@@ -81,13 +81,13 @@ class ExecuteEndpointTests extends HttpApiTestBase {
     @Test
     void asksForAnUnknownOutcomeToBeSentAgainOnlyWithAKey() throws IOException {
         String body = "[\"CREATE TABLE t(a)\"]";
-        engine.failNext(new ReplicaException.OutcomeUnknown("outcome unknown: x"));
+        node.failNextProposal(new ReplicaException.OutcomeUnknown("outcome unknown: x"));
         assertThat(http.send("POST /db/execute HTTP/1.1", "Idempotency-Key: k\r\n", body))
                 .satisfies(reply -> {
                     assertThat(reply.status()).isEqualTo(503);
                     assertThat(reply.body()).startsWith("outcome unknown").contains("same key");
                 });
-        engine.failNext(new ReplicaException.OutcomeUnknown("outcome unknown: x"));
+        node.failNextProposal(new ReplicaException.OutcomeUnknown("outcome unknown: x"));
         assertThat(http.post("/db/execute", body).status()).isEqualTo(200);
     }
 
@@ -134,7 +134,10 @@ class ExecuteEndpointTests extends HttpApiTestBase {
     /** rqlite-js repeats a request whenever its connection is cut. */
     @Test
     void aWriteWhoseAnswerTakesTooMuchMemoryIsNoInvitationToRepeatIt() throws IOException {
-        engine.failBehindWrite(new OutOfMemoryError("Java heap space"));
+        engine.hook(call -> {
+            call.run();
+            throw new OutOfMemoryError("Java heap space");
+        });
         RawHttp.Reply reply = http.post("/db/execute", "[\"CREATE TABLE t(a)\"]");
         assertThat(reply.status()).isEqualTo(200);
         assertThat(reply.body()).contains("\"error\":\"outcome unknown: Java heap space\"");
@@ -248,9 +251,11 @@ class ExecuteEndpointTests extends HttpApiTestBase {
     @Test
     void passesTheTimeoutOn() throws IOException {
         http.post("/db/execute?timeout=1m1.5s", "[\"CREATE TABLE t(a)\"]");
-        assertThat(engine.lastTimeout()).as("a tenth is left for the answer").isEqualTo(Duration.ofMillis(55_350));
+        assertThat(engine.lastWriteOptions().timeout())
+                .as("a tenth is left for the answer")
+                .isEqualTo(Duration.ofMillis(55_350));
         http.post("/db/execute?timeout=-1s", "[\"CREATE TABLE u(a)\"]");
-        assertThat(engine.lastTimeout()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(engine.lastWriteOptions().timeout()).isEqualTo(Duration.ofSeconds(30));
     }
 
     @Test
@@ -263,13 +268,15 @@ class ExecuteEndpointTests extends HttpApiTestBase {
 
     @Test
     void answersAWriteOfUnknownOutcomeWithAnErrorThatNoClientRetries() throws IOException {
-        engine.failNext(new ReplicaException.OutcomeUnknown("outcome unknown: the deadline passed"));
+        node.failNextProposal(new ReplicaException.OutcomeUnknown("outcome unknown: the deadline passed"));
         RawHttp.Reply reply = http.post("/db/execute", "[\"INSERT INTO t VALUES(1)\",\"INSERT INTO t VALUES(2)\"]");
         assertThat(reply.status()).isEqualTo(200);
         String error = "\"error\":\"outcome unknown: the deadline passed\"";
         assertThat(reply.body()).isEqualTo("{\"results\":[{" + error + "},{" + error + "}]," + error + "}");
 
-        engine.failNext(new IllegalStateException("a bug"));
+        engine.hook(call -> {
+            throw new IllegalStateException("a bug");
+        });
         reply = http.post("/db/execute?transaction", "[\"INSERT INTO t VALUES(1)\",\"INSERT INTO t VALUES(2)\"]");
         assertThat(reply.status()).isEqualTo(200);
         assertThat(reply.body())
@@ -278,7 +285,7 @@ class ExecuteEndpointTests extends HttpApiTestBase {
     }
 
     private void assertFailure(ReplicaException failure, int expectedStatus, String retryAfter) throws IOException {
-        engine.failNext(failure);
+        node.failNextProposal(failure);
         RawHttp.Reply reply = http.post("/db/execute", "[\"CREATE TABLE t(a)\"]");
         assertThat(reply.status()).isEqualTo(expectedStatus);
         assertThat(reply.body()).isEqualTo(failure.getMessage() + "\n");

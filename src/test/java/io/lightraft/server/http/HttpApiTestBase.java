@@ -8,14 +8,16 @@ import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.TestUsers;
 import io.lightraft.server.http.actuator.ActuatorConfiguration;
+import io.lightraft.sql.HookedEngine;
 import io.lightraft.sql.SingleNode;
+import io.lightraft.sql.SqlSession;
+import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.backup.Backups;
 import io.lightraft.sql.backup.DiskSpaceOnNodes;
 import io.lightraft.sql.backup.Loads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,13 +29,12 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.context.support.AnnotationConfigWebApplicationContext;
 
-/** A real server on its own port, backed by SQLite. The subclasses share it. */
+/** A real server on its own port, backed by the real SQL engine of one node. The subclasses share it. */
 abstract class HttpApiTestBase {
 
-    static final SqliteEngine engine = new SqliteEngine();
     static final TestStatus status = new TestStatus();
-    /** The node whose database is backed up and loaded. */
     static SingleNode node;
+    static HookedEngine engine;
 
     static List<Route> routes = List.of();
     static int port;
@@ -61,6 +62,7 @@ abstract class HttpApiTestBase {
             return;
         }
         node = new SingleNode(Files.createTempDirectory(Path.of("target"), "http-"), 2);
+        engine = new HookedEngine(node.database);
         Path scratch = node.machine.file().getParent();
         ClientWatch clients = new ClientWatch();
         routes = HttpApi.routes(
@@ -90,10 +92,28 @@ abstract class HttpApiTestBase {
     }
 
     @BeforeEach
-    void startFromAnEmptyDatabase() throws SQLException {
+    void startFromAnEmptyDatabase() {
+        emptyDatabase();
         engine.reset();
         status.set(TestStatus.leading());
         http = new RawHttp(port);
+    }
+
+    /** Drops what earlier tests have made, which is quicker than a new node. Their idempotency keys stay known. */
+    private static void emptyDatabase() {
+        if (node.committed.isEmpty()) {
+            return;
+        }
+        try (SqlSession session = new SqlSession(node.database, ReadOptions.DEFAULT)) {
+            // Views and virtual tables have no root page, and go first. The latter take their own tables with them.
+            String drops = "SELECT format('DROP %s IF EXISTS \"%w\"', type, name) FROM sqlite_schema"
+                    + " WHERE type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' AND name NOT GLOB '_lightraft_*'"
+                    + " ORDER BY rootpage";
+            session.rows(drops).forEach(drop -> session.run(String.valueOf(drop.get(0))));
+            // A request inherits the rowid that was inserted last, by whomever.
+            session.run("CREATE TABLE t(a); INSERT INTO t(rowid) VALUES(0); DROP TABLE t");
+        }
+        node.committed.clear();
     }
 
     String execute(String body) throws IOException {

@@ -41,6 +41,6 @@ class NodeEndpointsTests extends HttpApiTestBase {
                         + "[\"integer\"],\"values\":[[5]]}]}");
         String query = "[\"PRAGMA recursive_triggers = ON\", \"SELECT 1\"]";
         assertThat(http.post("/db/request?level=none", query).body()).contains("[[1]]");
-        assertThat(engine.lastOptions()).as("a query").isNotNull();
+        assertThat(engine.readOptions).as("a query").hasSize(1);
     }
 }

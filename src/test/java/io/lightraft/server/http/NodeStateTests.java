@@ -2,7 +2,6 @@ package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -100,11 +99,15 @@ class NodeStateTests extends HttpApiTestBase {
     @Test
     void readyzWaitsForWhatIsCommitted() throws IOException {
         assertReadyz("?sync", 200, "[+]node ok\n[+]leader ok\n[+]store ok\n[+]sync ok\n[+]db ok");
-        engine.failNext(new ReplicaException.NoLeader("no quorum: 1 of 3 voters reachable"));
-        assertReadyz(
-                "?sync&timeout=1s",
-                503,
-                "[+]node ok\n[+]leader ok\n[+]store ok\n[+]sync no quorum: 1 of 3 voters reachable");
+        node.quorum = false;
+        try {
+            assertReadyz(
+                    "?sync&timeout=1s",
+                    503,
+                    "[+]node ok\n[+]leader ok\n[+]store ok\n[+]sync no quorum: 1 of 2 voters reachable");
+        } finally {
+            node.quorum = true;
+        }
     }
 
     private void assertHealth(String group, int expectedStatus, String part) throws IOException {

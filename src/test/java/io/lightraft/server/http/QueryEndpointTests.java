@@ -16,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,11 +79,12 @@ class QueryEndpointTests extends HttpApiTestBase {
 
     @Test
     void survivesTextThatIsNoUnicode() throws IOException {
-        assertThat(
-                        query(
-                                "[[\"SELECT ? AS a, char(55296) AS b, CAST(x'ff' AS TEXT) AS c, 'a' || char(0) AS d\", \"\\ud800\"]]"))
-                .startsWith("{\"results\":[{\"columns\":[\"a\",\"b\",\"c\",\"d\"],")
+        assertThat(query("[\"SELECT char(55296) AS a, CAST(x'ff' AS TEXT) AS b, 'a' || char(0) AS c\"]"))
+                .startsWith("{\"results\":[{\"columns\":[\"a\",\"b\",\"c\"],")
                 .endsWith("]]}]}");
+        assertThat(query("[[\"SELECT ?\", \"\\ud800\"]]"))
+                .isEqualTo("{\"results\":[],"
+                        + "\"error\":\"text holds half of a surrogate pair; it can't be stored as UTF-8\"}");
     }
 
     @Test
@@ -235,30 +237,25 @@ class QueryEndpointTests extends HttpApiTestBase {
     })
     void readsAtTheLevelThatIsAskedFor(String parameters, ReadLevel level) throws IOException {
         http.post("/db/query?" + parameters, "[\"SELECT 1\"]");
-        assertThat(engine.lastOptions())
-                .isNotNull()
-                .extracting(ReadOptions::level)
-                .isEqualTo(level);
+        assertThat(engine.lastReadOptions().level()).isEqualTo(level);
     }
 
     @Test
     void passesFreshnessAndTimeoutOn() throws IOException {
         http.get("/db/query?q=SELECT%201&level=none&freshness=1.5s&timeout=2s");
-        assertThat(engine.lastOptions())
+        assertThat(engine.lastReadOptions())
                 .isEqualTo(new ReadOptions(ReadLevel.NONE, Duration.ofMillis(1500), Duration.ofMillis(1800)));
         http.get("/db/query?q=SELECT%201");
-        assertThat(engine.lastOptions()).isEqualTo(ReadOptions.DEFAULT);
+        assertThat(engine.lastReadOptions()).isEqualTo(ReadOptions.DEFAULT);
         http.get("/db/query?q=SELECT%201&level=none&freshness=0s");
-        assertThat(engine.lastOptions())
-                .isNotNull()
-                .extracting(ReadOptions::freshness)
+        assertThat(engine.lastReadOptions().freshness())
                 .as("no bound, as in rqlite")
                 .isNull();
     }
 
     @Test
     void tellsAStaleReadInTheEnvelope() throws IOException {
-        engine.failNext(new ReplicaException.Rejected("stale read"));
+        // This node has never heard from a leader.
         RawHttp.Reply reply = http.get("/db/query?q=SELECT%201&level=none&freshness=1ms");
         assertThat(reply.status()).isEqualTo(200);
         assertThat(reply.body()).isEqualTo("{\"results\":[],\"error\":\"stale read\"}");
@@ -268,7 +265,7 @@ class QueryEndpointTests extends HttpApiTestBase {
     void answersAFailureOfTheWholeWithItsStatusWhileNothingHasLeft() throws IOException {
         // The rows written before the failure are discarded.
         for (int rows : new int[] {0, 3}) {
-            engine.failNext(new ReplicaException.NoLeader("no quorum: 1 of 3 voters reachable"), rows);
+            failAfterRows(new ReplicaException.NoLeader("no quorum: 1 of 3 voters reachable"), rows);
             RawHttp.Reply reply = http.post("/db/query", numbers(10));
             assertThat(reply.status()).isEqualTo(503);
             assertThat(reply.body()).isEqualTo("no quorum: 1 of 3 voters reachable\n");
@@ -278,7 +275,7 @@ class QueryEndpointTests extends HttpApiTestBase {
 
     @Test
     void tellsAFailureAfterTheFirstRowsInTheReply() throws IOException {
-        engine.failNext(new ReplicaException.Stopped("the node stops"), 50_000);
+        failAfterRows(new ReplicaException.Stopped("the node stops"), 50_000);
         RawHttp.Reply reply = http.post("/db/query", numbers(100_000));
         assertThat(reply.status()).isEqualTo(200);
         assertThat(reply.body()).endsWith(",[50000]],\"error\":\"the node stops\"}],\"error\":\"the node stops\"}");
@@ -301,6 +298,7 @@ class QueryEndpointTests extends HttpApiTestBase {
 
     @Test
     void sendsTheFirstRowsOfAnEndlessResultAndEndsItWhenTheClientLeaves() throws IOException {
+        CountDownLatch ended = engine.endOfCall();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(20_000);
             String sql = "SELECT%20*%20FROM%20(WITH%20RECURSIVE%20c(n)%20AS%20(SELECT%201%20UNION%20ALL%20"
@@ -312,7 +310,15 @@ class QueryEndpointTests extends HttpApiTestBase {
             assertThat(new String(in.readNBytes(100_000), StandardCharsets.US_ASCII))
                     .contains("[[1],[2],[3]");
         }
-        await().atMost(Duration.ofSeconds(20)).until(engine::clientGone);
+        await().atMost(Duration.ofSeconds(20)).until(() -> ended.getCount() == 0);
+    }
+
+    private static void failAfterRows(ReplicaException failure, int rows) {
+        engine.hook(call -> call.run(row -> {
+            if (row > rows) {
+                throw failure;
+            }
+        }));
     }
 
     private static String numbers(int count) {

@@ -16,17 +16,20 @@ import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.TestUsers;
 import io.lightraft.server.hrana.HranaApi;
+import io.lightraft.sql.SingleNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Requests for a stream of node 1 arrive at node 0. Node 1 begins its answer and then goes silent. */
 class StreamForwardingTests {
@@ -35,6 +38,7 @@ class StreamForwardingTests {
 
     private final TestStatus status = new TestStatus();
     private final ClientWatch clients = new ClientWatch();
+    private SingleNode node;
     private ServerSocket other;
     private CompletableFuture<Void> hungUp;
     private HttpListener listener;
@@ -42,13 +46,14 @@ class StreamForwardingTests {
     private volatile boolean breaksEarly;
 
     @BeforeEach
-    void start() throws IOException {
+    void start(@TempDir Path directory) throws IOException {
+        node = new SingleNode(directory, 1);
         other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         hungUp = CompletableFuture.runAsync(this::answerHalf);
         reachable(true);
         HranaApi hrana = new HranaApi(
                 NodeId.of(0),
-                new SqliteEngine(),
+                node.database,
                 status,
                 new BodyReader(100_000, new RequestMemory(150_000)),
                 clients,
@@ -70,6 +75,7 @@ class StreamForwardingTests {
         listener.stop(Duration.ZERO);
         clients.close();
         other.close();
+        node.close();
     }
 
     /** Plays node 1: sends half an answer, and returns when the other side hangs up. */

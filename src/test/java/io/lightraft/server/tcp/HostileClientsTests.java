@@ -46,19 +46,6 @@ class HostileClientsTests extends ListenerTestSupport {
         });
     }
 
-    /** Returns a latch that opens once the engine has returned from a call. */
-    private CountDownLatch endOfCall() {
-        CountDownLatch ended = new CountDownLatch(1);
-        engine.hook(call -> {
-            try {
-                call.run();
-            } finally {
-                ended.countDown();
-            }
-        });
-        return ended;
-    }
-
     @Test
     void anEndlessStatementIsCutOffWithAMessage() throws IOException {
         QueryListener listener = listen();
@@ -133,7 +120,7 @@ class HostileClientsTests extends ListenerTestSupport {
 
     @Test
     void aStatementEndsWhenItsClientHasGoneThoughItHasNothingToTell() throws IOException {
-        CountDownLatch ended = endOfCall();
+        CountDownLatch ended = engine.endOfCall();
         NcClient client = connect();
         client.send(SILENT);
         client.close();
@@ -162,7 +149,7 @@ class HostileClientsTests extends ListenerTestSupport {
         Tls tls = Tls.of(new Authority().issue(directory.resolve("tls"), UnaryOperator.identity()));
         SSLSocketFactory sockets = encrypted ? tls.context().getSocketFactory() : null;
         limitWork(LONG_SILENCE);
-        CountDownLatch ended = endOfCall();
+        CountDownLatch ended = engine.endOfCall();
         QueryListener listener = listen(OPTIONS, NOBODY, sockets);
         try (NcClient client =
                 encrypted ? NcClient.connect(listener.port(), sockets) : NcClient.dial(listener.port())) {
