@@ -174,6 +174,9 @@ public final class CommandExecutor implements AutoCloseable {
         if (result == SEQUENCE_EXHAUSTED && !rules.areAtLeast(4)) {
             throw new TransactionLost(0, SEQUENCE_EXHAUSTED); // as in SQLite before 3.55, which other nodes may have
         }
+        if (result instanceof StatementResult.Failed failed && runner.pickedRandomRowid()) {
+            throw new TransactionLost(0, failed); // failed statements are replayed too, and this one can't be repeated
+        }
         return result;
     }
 
@@ -215,14 +218,9 @@ public final class CommandExecutor implements AutoCloseable {
             counts.failed((lost.containsKey(number) || runner.ran()) && head.countsRows());
             if (failed.code() > 0 && (failed.code() & 0xFF) == SqlErrors.CONSTRAINT) {
                 // SQLite has already undone what it should; OR FAIL and RAISE(FAIL) keep the earlier changes.
-                StatementResult.Failed complaint =
-                        lost.containsKey(number) ? null : runner.complaintOfFailed(statement, head);
-                if (complaint != null) {
-                    afterFailure(ROLLBACK_TO, number, failed);
-                }
                 afterFailure(RELEASE, number, failed);
                 counts.undone(rowidBefore);
-                return complaint != null ? complaint : result;
+                return result;
             }
             if (failed.code() == SqlErrors.FULL) {
                 afterFailure(ROLLBACK_TO, number, failed);

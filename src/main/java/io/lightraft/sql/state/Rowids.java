@@ -1,5 +1,6 @@
 package io.lightraft.sql.state;
 
+import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -41,5 +42,10 @@ public final class Rowids {
             }
             return free.isEmpty() ? key : free.get(0);
         }
+    }
+
+    /** Whether a table's definition has the keyword AUTOINCREMENT, and not just a name or comment with that word. */
+    static boolean hasAutoincrement(String definition) {
+        return SqlLexer.tokens(definition).stream().anyMatch(token -> token.isWord("AUTOINCREMENT"));
     }
 }

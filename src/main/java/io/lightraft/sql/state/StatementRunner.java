@@ -53,11 +53,15 @@ final class StatementRunner implements AutoCloseable {
     private final NodeFunctions ofNode;
     private final LongTexts texts;
     private final SchemaChanges schema;
-    private final LargestRowid largest;
+    /** Null before version 4 of the rules, where {@link OlderRowidCheck} takes its place. */
+    private final @Nullable LargestRowid largest;
+
     private final Rules rules;
     private long returnableBytes;
     /** Whether the current statement has started to execute. */
     private boolean ran;
+    /** Whether SQLite has picked a rowid at random since {@link #begin}. */
+    private boolean pickedRandomRowid;
 
     private boolean isTransaction;
     /** Whether a statement has changed the schema since {@link #begin}. */
@@ -69,7 +73,7 @@ final class StatementRunner implements AutoCloseable {
         this.counts = counts;
         this.rules = rules;
         schema = new SchemaChanges(writer);
-        largest = new LargestRowid(writer, counts, rules.areAtLeast(4));
+        largest = rules.areAtLeast(4) ? new LargestRowid(writer) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
         ofNode = new NodeFunctions(writer.connection(), rules);
         budget.attach(writer.connection());
@@ -83,6 +87,7 @@ final class StatementRunner implements AutoCloseable {
         isTransaction = steps == StepBudget.UNLIMITED;
         undone();
         changedSchema = false;
+        pickedRandomRowid = false;
     }
 
     /** Clears cached schema information after a rollback, which may have undone schema changes since {@link #begin}. */
@@ -94,7 +99,9 @@ final class StatementRunner implements AutoCloseable {
 
     private void forgetSchema() {
         schema.forgetSchema();
-        largest.forgetSchema();
+        if (largest != null) {
+            largest.forgetSchema();
+        }
         counts.forgetSchema();
         texts.forgetSchema();
     }
@@ -138,6 +145,11 @@ final class StatementRunner implements AutoCloseable {
         return ran;
     }
 
+    /** Whether a statement since {@link #begin} was refused after SQLite had picked a rowid for it at random. */
+    boolean pickedRandomRowid() {
+        return pickedRandomRowid;
+    }
+
     /**
      * Runs a statement.
      *
@@ -147,6 +159,22 @@ final class StatementRunner implements AutoCloseable {
      *     until ROLLBACK
      */
     StatementResult execute(Statement statement, SqlHead head, Moment moment, int number) throws SQLException {
+        StatementResult result;
+        LargestRowid.Complaint complaint;
+        try {
+            result = checkAndRun(statement, head, moment, number);
+        } finally {
+            complaint = largest == null ? null : largest.after();
+        }
+        if (complaint == null) {
+            return result;
+        }
+        pickedRandomRowid |= complaint.random();
+        return new StatementResult.Failed(SqlErrors.REFUSED, complaint.message());
+    }
+
+    private StatementResult checkAndRun(Statement statement, SqlHead head, Moment moment, int number)
+            throws SQLException {
         ran = false;
         if (isTransaction && rules.areAtLeast(4)) {
             returnableBytes = limits.maxReturnedBytes();
@@ -191,19 +219,10 @@ final class StatementRunner implements AutoCloseable {
     /** Checks a statement before it runs. Returns the failure to report, or null if it may run. */
     private StatementResult.@Nullable Failed complaint(Statement statement, SqlHead head) throws SQLException {
         StatementResult.Failed complaint = schema.complaint(statement.sql(), head);
-        if (complaint != null) {
+        if (complaint != null || largest == null) {
             return complaint;
         }
-        largest.before(head, statement);
-        return refusal(largest.checkRandomRowids(head, statement));
-    }
-
-    /** Checks what a statement has kept after violating a constraint. Returns the reason to undo that, or null. */
-    StatementResult.@Nullable Failed complaintOfFailed(Statement statement, SqlHead head) throws SQLException {
-        return refusal(largest.complaintOfFailed(head, statement));
-    }
-
-    private static StatementResult.@Nullable Failed refusal(@Nullable String message) {
+        String message = largest.before(head, statement);
         return message == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, message);
     }
 
@@ -344,7 +363,7 @@ final class StatementRunner implements AutoCloseable {
         }
         budget.count(false);
         counts.succeeded(head.countsRows());
-        String complaint = largest.complaint(head, statement);
+        String complaint = largest == null ? OlderRowidCheck.complaint(writer, counts, head, statement) : null;
         if (complaint != null) {
             return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
         }

@@ -6,9 +6,9 @@
  * one entry, and {@code CommandExecutor} runs its statements.
  *
  * <ul>
- * <li><b>The largest rowid is looked up in the tables that a statement writes to.</b> Once a table has it, SQLite picks
- *     rowids at random, which no other node can repeat. A listener for each row would see triggers and shadow tables as
- *     well, but doubles the time of a bulk write.
+ * <li><b>Every written row is checked for the largest rowid.</b> Once a table has it, SQLite picks rowids at random,
+ *     which no other node can repeat. Looking into the tables afterwards would be faster for bulk writes, but misses a
+ *     row that the same statement removed again.
  * <li><b>The schema is reread after every change to it.</b> The planner uses what the connection knows about the
  *     tables, and a connection that saw a change knows different things than one opened later. So a restarted node
  *     would join tables in another order, and an {@code INSERT … SELECT} without ORDER BY would number its rows

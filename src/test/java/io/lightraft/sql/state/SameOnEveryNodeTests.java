@@ -11,10 +11,12 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Changed;
 import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.file.ClusterLimits;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -146,7 +148,25 @@ class SameOnEveryNodeTests {
                         + " INSERT INTO p VALUES(1); INSERT INTO c VALUES(1); INSERT INTO p VALUES(1)",
                 "CREATE TABLE p(k UNIQUE); CREATE TABLE c(k REFERENCES p(k) ON UPDATE SET NULL);"
                         + " CREATE TRIGGER r AFTER UPDATE ON c BEGIN UPDATE t SET id = #;END;"
-                        + " INSERT INTO p VALUES(1); INSERT INTO c VALUES(1); UPDATE p SET k = 2"
+                        + " INSERT INTO p VALUES(1); INSERT INTO c VALUES(1); UPDATE p SET k = 2",
+                "REPLACE INTO t(id, a) VALUES(#, 2), (NULL, 2)",
+                "INSERT INTO t(id, a) VALUES(#, 2), (NULL, 3), (5, 2) ON CONFLICT(a) DO UPDATE SET id = 5",
+                "INSERT INTO t(id, a) VALUES(#, 2), (NULL, 3), (1, 4)",
+                "INSERT OR ROLLBACK INTO t(id, a) VALUES(#, 2), (NULL, 3), (1, 4)",
+                "CREATE TRIGGER r AFTER UPDATE ON t BEGIN INSERT INTO t(id) VALUES(#), (NULL);"
+                        + "DELETE FROM t WHERE id = #;END; UPDATE t SET a = 2",
+                "CREATE VIRTUAL TABLE f USING fts5(c); CREATE TRIGGER r AFTER DELETE ON t BEGIN"
+                        + " INSERT INTO f(rowid) VALUES(#), (NULL);DELETE FROM f WHERE rowid = #;END; DELETE FROM t",
+                "CREATE VIRTUAL TABLE f USING rtree(id, a, b); CREATE TRIGGER r AFTER DELETE ON t BEGIN INSERT INTO f"
+                        + " VALUES(#, 1, 1), (NULL, 1, 1);DELETE FROM f WHERE id = #;END; DELETE FROM t",
+                "CREATE TABLE s(id INTEGER PRIMARY KEY AUTOINCREMENT); INSERT INTO sqlite_sequence(rowid) VALUES(#)",
+                "CREATE TABLE p(k UNIQUE); CREATE TABLE c(k REFERENCES p(k) ON DELETE CASCADE);"
+                        + " CREATE TRIGGER r AFTER DELETE ON c BEGIN UPDATE t SET id = #;END;"
+                        + " INSERT INTO p VALUES(1); INSERT INTO c VALUES(1); DROP TABLE p",
+                "CREATE TABLE p(k UNIQUE); CREATE TABLE c(id INTEGER PRIMARY KEY DEFAULT (#) REFERENCES p(k)"
+                        + " ON DELETE SET DEFAULT DEFERRABLE INITIALLY DEFERRED); CREATE TRIGGER r AFTER UPDATE ON c"
+                        + " BEGIN INSERT INTO t(id) SELECT id FROM c;DELETE FROM c;END;"
+                        + " INSERT INTO p VALUES(1); INSERT INTO c VALUES(1); DROP TABLE p"
             })
     void theLargestRowidIsRefusedHoweverItIsWritten(String script) throws Exception {
         List<Statement> statements = Stream.of(
@@ -162,6 +182,72 @@ class SameOnEveryNodeTests {
                 .isInstanceOfSatisfying(
                         Failed.class, failed -> assertThat(failed.message()).contains("can't be used in table"));
         assertThat(nodes.value("SELECT max(id) FROM t")).isEqualTo(1L);
+    }
+
+    /** The tables have the largest rowid already, as those of a loaded file may. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO t VALUES(1 / 0)",
+                "INSERT INTO u VALUES(1)",
+                "INSERT OR IGNORE INTO odd VALUES(NULL)",
+                "INSERT INTO f(c) VALUES('rowid')",
+                "INSERT INTO f(rowid, c) VALUES(NULL, 'x')"
+            })
+    void noRowIsAddedWithARandomRowid(String insert) throws Exception {
+        nodes.run(
+                "CREATE TABLE t(id INTEGER PRIMARY KEY)",
+                "CREATE TABLE odd(id INTEGER PRIMARY KEY CHECK(id % 1000 = 807))",
+                "CREATE VIRTUAL TABLE f USING fts5(c)",
+                "CREATE TABLE u(a)",
+                "CREATE TRIGGER r AFTER INSERT ON u BEGIN INSERT INTO t VALUES(nullif(new.a, 1)); END");
+        for (String table : List.of("t", "odd", "f")) {
+            nodes.edit("INSERT INTO " + table + "(rowid) VALUES(9223372036854775807)");
+        }
+        assertThat(nodes.run(insert).get(0))
+                .isInstanceOfSatisfying(
+                        Failed.class, failed -> assertThat(failed.message()).contains("has a row with the rowid"));
+        List<Statement> withRowids = List.of(
+                Statement.of("INSERT INTO u VALUES(2)"),
+                new Statement("INSERT INTO f(rowid, c) VALUES(?, ?)", List.of(3L, "x"), Map.of()));
+        assertThat(nodes.run(new Command.Write(withRowids, Mode.EACH, SessionValues.NONE, null)))
+                .allMatch(Changed.class::isInstance);
+    }
+
+    /** The rollback takes the table's definition with it, if that is not committed yet. */
+    @Test
+    void theLargestRowidIsHarmlessWithAutoincrementEvenIfTheTableIsRolledBack() throws Exception {
+        List<StatementResult> results = nodes.run(
+                "CREATE TABLE s(id INTEGER PRIMARY KEY AUTOINCREMENT)",
+                "INSERT OR ROLLBACK INTO s VALUES(9223372036854775807), (1), (1)");
+        assertThat(results.get(1))
+                .isInstanceOfSatisfying(
+                        Failed.class, failed -> assertThat(failed.message()).contains("UNIQUE"));
+    }
+
+    @Test
+    void olderRulesLookForTheLargestRowidOnlyInTheTableThatAStatementNames() throws Exception {
+        nodes.run(
+                "CREATE TABLE t(id INTEGER PRIMARY KEY)",
+                "CREATE TABLE u(a)",
+                "CREATE TRIGGER r AFTER INSERT ON u BEGIN INSERT INTO t VALUES(new.a); END");
+        nodes.edit("UPDATE _lightraft_state SET format_version = 3");
+        assertThat(nodes.run("INSERT INTO t VALUES(9223372036854775807)").get(0))
+                .isInstanceOf(Failed.class);
+        assertThat(nodes.run("INSERT INTO u VALUES(9223372036854775807)")).containsExactly(new Changed(1, 1));
+    }
+
+    /** The other nodes would run the refused statement again, and it might end in another way there. */
+    @Test
+    void aRandomRowidEndsItsTransaction() throws Exception {
+        try (SqliteStateMachine node = SqliteStateMachine.open(directory.resolve("leader"), ClusterLimits.DEFAULT)) {
+            Log.run(node, "CREATE TABLE t(id INTEGER PRIMARY KEY)");
+            String insert = "INSERT INTO t VALUES(9223372036854775807)";
+            assertThat(Log.recorded(node, Log.command(false, insert), new Random(1)))
+                    .isInstanceOf(Command.Transaction.class);
+            assertThat(Log.recorded(node, Log.command(false, insert + ", (NULL)"), new Random(1)))
+                    .isNotInstanceOf(Command.Transaction.class);
+        }
     }
 
     @Test

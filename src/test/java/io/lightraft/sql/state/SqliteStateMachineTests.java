@@ -205,7 +205,7 @@ class SqliteStateMachineTests {
         reopen();
         assertThat(run("INSERT INTO t VALUES(1)")).containsExactly(new Changed(1, 1));
         machine.close();
-        assertThat(Path.of(file + "-wal")).isEmptyFile();
+        assertThat(Path.of(file + "-wal").toFile().length()).isZero(); // empty, or gone
         open();
     }
 
