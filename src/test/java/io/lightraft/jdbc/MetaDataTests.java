@@ -241,6 +241,28 @@ class MetaDataTests {
         }
     }
 
+    @Test
+    void aKeyIsAutoIncrementWhereverThatIsDeclared() throws Exception {
+        for (String columns : List.of(
+                "id INTEGER PRIMARY KEY ASC ON CONFLICT FAIL AUTOINCREMENT, b",
+                "id INTEGER, b, PRIMARY KEY(id AUTOINCREMENT)",
+                "id INTEGER, b, primary key(id asc autoincrement)",
+                "id INTEGER, b, PRIMARY KEY(id DESC AUTOINCREMENT) ON CONFLICT FAIL",
+                "id INTEGER, b, PRIMARY KEY(id COLLATE NOCASE AUTOINCREMENT)",
+                "\"i)d\" INTEGER, b, PRIMARY KEY(\"i)d\"AUTOINCREMENT)",
+                "[i d] INTEGER, b, UNIQUE(b) PRIMARY KEY(`i d` /* ) */ AUTOINCREMENT)")) {
+            assertThat(keysOf(columns)).as(columns).containsOnlyOnce("IS_AUTOINCREMENT=YES");
+        }
+        assertThat(keysOf("id INTEGER, CONSTRAINT [the key] PRIMARY KEY(id AUTOINCREMENT)"))
+                .contains("IS_AUTOINCREMENT=YES", "PK_NAME=the key");
+        for (String columns : List.of(
+                "\"autoincrement\" INTEGER, PRIMARY KEY([autoincrement])",
+                "id INTEGER, CONSTRAINT `autoincrement` PRIMARY KEY(id /* AUTOINCREMENT */)",
+                "id INTEGER PRIMARY KEY CHECK(id <> 'AUTOINCREMENT')")) {
+            assertThat(keysOf(columns)).as(columns).doesNotContain("IS_AUTOINCREMENT=YES");
+        }
+    }
+
     /** Creates a table temporarily, and returns its columns and keys. */
     private static String keysOf(String columns) throws SQLException {
         ours.setAutoCommit(false);

@@ -35,6 +35,8 @@ final class KeyNames {
         while (scanner.next()) {
             String word = scanner.word();
             depth += word.equals("(") ? 1 : word.equals(")") ? -1 : 0;
+            // At any depth, for PRIMARY KEY(id AUTOINCREMENT). SQLite doesn't allow the word as a name.
+            autoIncrement |= word.equals("AUTOINCREMENT");
             if (depth == 1) {
                 name = read(scanner, word, before, name);
             }
@@ -50,7 +52,6 @@ final class KeyNames {
         switch (word) {
             case "REFERENCES" -> foreignKeys.add(new ForeignKey(name, false));
             case "PRIMARY" -> primaryKey = name;
-            case "AUTOINCREMENT" -> autoIncrement = true;
             case "DEFERRABLE" -> {
                 // DEFERRED alone proves nothing: unlike DEFERRABLE, SQLite allows it as a name.
                 int last = foreignKeys.size() - 1;
