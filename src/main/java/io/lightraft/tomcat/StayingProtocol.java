@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import org.apache.coyote.Processor;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
@@ -43,6 +44,11 @@ public final class StayingProtocol extends Http11NioProtocol {
     private StayingProtocol(Endpoint endpoint) {
         super(endpoint);
         this.endpoint = endpoint;
+    }
+
+    @Override
+    protected Processor createProcessor() {
+        return new UnderscoreHostProcessor(this, getAdapter());
     }
 
     /** Sets how long a thread waits on its connection for the next request. */

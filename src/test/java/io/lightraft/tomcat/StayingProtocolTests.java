@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which threads serve the requests of a connection. */
+/** Tests which threads serve the requests of a connection, and which hosts a request may name. */
 @Timeout(30)
 class StayingProtocolTests {
 
@@ -149,6 +149,29 @@ class StayingProtocolTests {
         return ((ThreadPoolExecutor) protocol().getExecutor()).getActiveCount();
     }
 
+    @Test
+    void aRequestMayNameAHostWithUnderscores() throws IOException {
+        start(null, protocol -> {});
+
+        for (String host : List.of("db_1:4001", "_db:1", "db_:1", "shop_db_1.shop_default:4001", "db-1:2", "[::1]:3")) {
+            assertThat(hostSeenFor(host)).isEqualTo(host);
+        }
+        assertThat(hostSeenFor("db_1")).isEqualTo("db_1:80");
+        for (String host : List.of("db_1:40_1", "db_1/x", "db_1@x", "db_1..x", "[::_]:1")) {
+            assertThat(hostSeenFor(host)).as(host).isEqualTo("status 400");
+        }
+    }
+
+    private String hostSeenFor(String host) throws IOException {
+        Request request = new Request.Builder()
+                .url("http://127.0.0.1:" + server.port() + "/")
+                .header("Host", host)
+                .build();
+        try (Response response = new OkHttpClient().newCall(request).execute()) {
+            return response.header("Seen-Host", "status " + response.code());
+        }
+    }
+
     private void start(@Nullable Tls tls, Consumer<StayingProtocol> settings) throws IOException {
         server = new TomcatPort("127.0.0.1", 0, 64 << 10, settings);
         if (tls != null) {
@@ -167,11 +190,12 @@ class StayingProtocolTests {
         }
     }
 
-    /** Answers with the thread that serves the request. */
+    /** Answers with the thread that serves the request, and the host that it names. */
     private static final class ThreadServlet extends HttpServlet {
 
         @Override
         protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+            response.setHeader("Seen-Host", request.getServerName() + ":" + request.getServerPort());
             response.getWriter().write(Thread.currentThread().getName());
         }
     }
