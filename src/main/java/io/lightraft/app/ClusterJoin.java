@@ -10,7 +10,6 @@ import io.lightraft.server.NodeClient;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Users;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -143,9 +142,8 @@ final class ClusterJoin {
         }
     }
 
-    private HttpRequest.Builder request(Member other, String path) {
-        String scheme = cluster.security().clientTls() == null ? "http://" : "https://";
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(scheme + other.httpAddress() + path));
+    private HttpRequest.Builder request(Member other, String path) throws IOException {
+        HttpRequest.Builder request = client.to(other.httpAddress(), path);
         if (password != null) {
             request.header("Authorization", Login.basicHeader(Users.FIRST, password));
         }

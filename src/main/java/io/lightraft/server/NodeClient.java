@@ -3,7 +3,9 @@ package io.lightraft.server;
 import io.lightraft.tls.CertificateFailure;
 import io.lightraft.tls.Tls;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -43,14 +45,27 @@ public final class NodeClient {
         return http;
     }
 
-    /** Begins a request to another node, with the same path, parameters and credentials as the given one. */
-    public HttpRequest.Builder toSamePath(String address, HttpServletRequest request) {
+    /**
+     * Begins a request to another node.
+     *
+     * @param target the path, including its query string
+     * @throws IOException if the node's name is of no use; see {@link NodeUri#of(URI)}
+     */
+    public HttpRequest.Builder to(String address, String target) throws IOException {
+        try {
+            return HttpRequest.newBuilder(NodeUri.of(new URI((tls == null ? "http://" : "https://") + address + target)));
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    /** Like {@link #to}, with the same path, parameters and credentials as the given request. */
+    public HttpRequest.Builder toSamePath(String address, HttpServletRequest request) throws IOException {
         String query = request.getQueryString();
         String target = ILLEGAL_IN_URI
                 .matcher(request.getRequestURI() + (query == null ? "" : "?" + query))
                 .replaceAll(illegal -> URLEncoder.encode(illegal.group(), StandardCharsets.UTF_8));
-        HttpRequest.Builder forwarded =
-                HttpRequest.newBuilder(URI.create((tls == null ? "http://" : "https://") + address + target));
+        HttpRequest.Builder forwarded = to(address, target);
         String authorization = request.getHeader(AUTHORIZATION);
         return authorization == null ? forwarded : forwarded.header(AUTHORIZATION, authorization);
     }

@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -207,6 +208,30 @@ class LightraftProcessTests {
                 "db0.example (rpc of node 0) is 127.0.1.1 on this machine, where no other machine can connect to it."
                         + " Give the name the machine's real address in /etc/hosts, or write that address into"
                         + " lightraft.toml instead of the name");
+    }
+
+    /** Docker Compose makes such names. Only a new process can be given a hosts file. */
+    @Test
+    void nodesAndCommandsReachHostsWhoseNamesHaveUnderscores() throws Exception {
+        Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost shop_db_1\n");
+        List<String> hosts = List.of("-Djdk.net.hosts.file=hosts");
+        Path file = directory.resolve("lightraft.toml");
+        String named = "[[nodes]]\nrpcAdvertiseAddress = \"shop_db_1\"\nhttpAdvertiseAddress = \"shop_db_1\"\n";
+        Files.writeString(file, Files.readString(file).replace("[[nodes]]\n", named));
+        awaitReady(start(hosts), 3);
+
+        for (NodeConfig node : cluster.nodes()) { // all but the leader forward it
+            HttpRequest lead = HttpRequest.newBuilder(URI.create("http://" + node.http() + "/admin/leader"))
+                    .POST(BodyPublishers.ofString("{\"nodeId\":0}"))
+                    .build();
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(HttpClient.newHttpClient().send(lead, BodyHandlers.ofString()))
+                            .satisfies(answer -> assertThat(answer.statusCode())
+                                    .as(answer.body())
+                                    .isEqualTo(200)));
+        }
+        assertThat(start(hosts, "backup", "copy.db").waitFor()).as(errors()).isZero();
+        assertThat(directory.resolve("copy.db")).isNotEmptyFile();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.lightraft.app.remote;
 import io.lightraft.config.ClusterConfig;
 import io.lightraft.config.ConfigFile;
 import io.lightraft.node.api.HostPort;
+import io.lightraft.server.NodeUri;
 import io.lightraft.tls.TlsFiles;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -62,11 +63,11 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
         }
         URI answers = null;
         for (String address : addresses) {
-            URI node = uri(address, encrypted);
-            HttpRequest request = HttpRequest.newBuilder(node.resolve("/readyz"))
-                    .timeout(TIMEOUT)
-                    .build();
             try {
+                URI node = uri(address, encrypted);
+                HttpRequest request = HttpRequest.newBuilder(node.resolve("/readyz"))
+                        .timeout(TIMEOUT)
+                        .build();
                 if (client.send(request, BodyHandlers.discarding()).statusCode() == 200) {
                     return node;
                 }
@@ -81,9 +82,8 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
         return answers;
     }
 
-    private static URI uri(String address, boolean encrypted) throws URISyntaxException {
-        return new URI(address.contains("://") ? address : (encrypted ? "https://" : "http://") + address)
-                .parseServerAuthority();
+    private static URI uri(String address, boolean encrypted) throws IOException, URISyntaxException {
+        return NodeUri.of(new URI(address.contains("://") ? address : (encrypted ? "https://" : "http://") + address));
     }
 
     /** Returns the addresses for messages, without user and password. */

@@ -49,12 +49,13 @@ final class LeaderForwarding {
         if (hops >= MAX_HOPS) {
             throw unavailable("the leader is changing. Nothing was done; ask again.");
         }
-        HttpRequest forwarded = client.toSamePath(leader, request.servletRequest())
-                .timeout(timeout.plus(TIMEOUT_MARGIN))
-                .header(HOPS_HEADER, String.valueOf(hops + 1))
-                .method(request.method().name(), BodyPublishers.ofByteArray(new AdminRequest(request).body()))
-                .build();
+        byte[] body = new AdminRequest(request).body();
         try {
+            HttpRequest forwarded = client.toSamePath(leader, request.servletRequest())
+                    .timeout(timeout.plus(TIMEOUT_MARGIN))
+                    .header(HOPS_HEADER, String.valueOf(hops + 1))
+                    .method(request.method().name(), BodyPublishers.ofByteArray(body))
+                    .build();
             HttpResponse<byte[]> answer = client.http().send(forwarded, BodyHandlers.ofByteArray());
             return ServerResponse.status(answer.statusCode())
                     .header(
