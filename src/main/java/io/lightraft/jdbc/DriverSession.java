@@ -15,10 +15,8 @@ import java.sql.SQLNonTransientConnectionException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +41,7 @@ final class DriverSession {
 
     final Sender sender;
     final Transaction transaction;
-    private final ConnectionUrl url;
-    private final BeginModes beginModes;
+    private final TransactionStarter starter;
     private volatile boolean autoCommit = true;
     private boolean readOnly;
     private int timeoutMillis;
@@ -64,10 +61,10 @@ final class DriverSession {
     private final List<Rows> leftBehind = new ArrayList<>();
 
     DriverSession(ConnectionUrl url) {
-        this.url = url;
         sender = new Sender(url);
-        beginModes = BeginModes.of(url.cluster().hosts());
+        BeginModes beginModes = BeginModes.of(url.cluster().hosts());
         transaction = new Transaction(beginModes);
+        starter = new TransactionStarter(url.get(Property.BEGIN), beginModes, sender, transaction);
         timeoutMillis = (int) url.number(Property.SOCKET_TIMEOUT);
     }
 
@@ -177,40 +174,7 @@ final class DriverSession {
 
     /** Sends BEGIN together with the steps, and returns the reply, positioned at the first of those steps. */
     ReplyReader begin(List<Step> steps, String firstSql, Call call) throws SQLException {
-        boolean learns = !readOnly && url.get(Property.BEGIN).equals("auto") && SqlKind.of(firstSql) != SqlKind.WRITE;
-        List<Step> all = new ArrayList<>(steps.size() + 1);
-        all.add(new Step(When.ALWAYS, beginSql(learns && !beginModes.writesSoon(firstSql))));
-        all.addAll(steps);
-        try {
-            ReplyReader reply = sender.send(all, Risk.NONE, call);
-            ServerError error = reply.error();
-            if (error == null) {
-                transaction.begin(firstSql, learns);
-            }
-            while (reply.nextStep() && error != null) {
-                // The steps after a failed BEGIN didn't run.
-            }
-            if (error != null) {
-                throw Errors.of(error);
-            }
-            return reply;
-        } catch (IOException e) {
-            throw Errors.lost(String.valueOf(e.getMessage()), e);
-        } finally {
-            if (learns && !transaction.isOpen()) {
-                beginModes.forget(firstSql);
-            }
-        }
-    }
-
-    private String beginSql(boolean onlyReads) {
-        String how = url.get(Property.BEGIN);
-        if (readOnly) {
-            return "BEGIN READONLY";
-        } else if (how.equals("auto")) {
-            return onlyReads ? "BEGIN DEFERRED" : "BEGIN IMMEDIATE";
-        }
-        return "BEGIN " + how.toUpperCase(Locale.ROOT);
+        return starter.begin(steps, firstSql, readOnly, call);
     }
 
     /**
@@ -289,55 +253,6 @@ final class DriverSession {
             reply.deadline(Deadline.in(timeoutMillis));
         }
         return incoming.outcome(rows);
-    }
-
-    /** Runs the statements of one SQL string, up to the first that fails. */
-    List<Outcome> executeAll(List<String> statements, Call call) throws SQLException {
-        List<SqlKind> kinds = statements.stream().map(SqlKind::of).toList();
-        boolean reads = kinds.stream().allMatch(kind -> kind == SqlKind.READ);
-        lock.lock();
-        try {
-            SqlKind change = Stream.of(SqlKind.CONTROL, SqlKind.SAVEPOINT)
-                    .filter(kind -> kinds.contains(kind) && transaction.isChangedBy(kind))
-                    .findFirst()
-                    .orElse(null);
-            boolean begins = !autoCommit && !transaction.isOpen() && change != SqlKind.CONTROL;
-            if (readOnly && autoCommit && !reads) {
-                throw new SQLException("The connection is read-only, and takes one statement at a time.", "25006");
-            }
-            beforeStatement(reads ? SqlKind.READ : SqlKind.WRITE);
-            boolean wasOpen = transaction.isOpen();
-            Risk risk = !transaction.isOpen()
-                    ? reads ? Risk.NONE : Risk.SEPARATE_WRITES
-                    : change != null ? Risk.COMMITS : Risk.IN_TRANSACTION;
-            List<Step> steps = new ArrayList<>();
-            for (String statement : statements) {
-                steps.add(new Step(begins || !steps.isEmpty() ? When.AFTER_SUCCESS : When.ALWAYS, statement));
-            }
-            steps.add(Step.AUTOCOMMIT_PROBE);
-            CollectedResults answers = new CollectedResults();
-            try {
-                ReplyReader reply = begins ? begin(steps, statements.get(0), call) : sender.send(steps, risk, call);
-                transaction.willRun(reads ? SqlKind.READ : SqlKind.WRITE);
-                answers.read(reply, begins ? 1 : 0, statements.size());
-            } catch (SQLException e) {
-                endTransactionIfStreamBroke(risk, e);
-                throw e;
-            } catch (IOException e) { // in a transaction or for reads; the answer to writes is received in full
-                SQLException failure =
-                        transaction.isOpen() ? Errors.lost(String.valueOf(e.getMessage()), e) : Errors.notDone(e);
-                endTransactionIfStreamBroke(risk, failure);
-                throw failure;
-            }
-            transaction.updateFromNode(!answers.noTransaction, change, answers.failure);
-            sender.settings.remember(statements.subList(0, answers.outcomes.size()), begins || wasOpen);
-            if (answers.failure != null) {
-                throw Errors.of(answers.failure);
-            }
-            return answers.outcomes;
-        } finally {
-            lock.unlock();
-        }
     }
 
     /** Returns the columns that a query would produce, without running it. */

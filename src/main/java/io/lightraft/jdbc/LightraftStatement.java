@@ -75,7 +75,7 @@ class LightraftStatement extends PlainStatement {
         running = call;
         try {
             if (statements.size() > 1) {
-                List<Outcome> all = connection.session().executeAll(statements, call);
+                List<Outcome> all = new MultiStatement(connection.session(), statements, call).run();
                 changedRows = all.stream().mapToLong(Outcome::changedRows).sum();
                 keys = rowids(all);
                 more.addAll(all);

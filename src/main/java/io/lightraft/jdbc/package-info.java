@@ -6,8 +6,8 @@
  * <ol>
  * <li>{@code LightraftStatement} holds the SQL. {@code LightraftPreparedStatement} adds the parameters, which the
  *     {@code value} package has converted to SQLite's types.
- * <li>{@code Session} puts BEGIN before the first statement of a transaction. It refuses statements that would run
- *     outside the transaction that the program believes is open.
+ * <li>{@code DriverSession} puts BEGIN before the first statement of a transaction. It refuses statements that would
+ *     run outside the transaction that the program believes is open.
  * <li>{@code Sender} sends the statement to a node, and decides what may be sent again.
  * <li>The {@code hrana} package writes it to a socket, and reads the answer as it arrives.
  * <li>{@code IncomingRows} reads the rows, and then the state of the transaction. {@code LightraftResultSet} hands the
