@@ -1,6 +1,5 @@
 package io.lightraft.node.poison;
 
-import io.lightraft.advice.HowTo;
 import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.health.NodeHealth;
@@ -12,9 +11,7 @@ import io.lightraft.transport.frame.Frame.Fate;
 import io.lightraft.transport.frame.FrameSender;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +58,6 @@ public final class PoisonEntry {
 
     private static final Logger log = LoggerFactory.getLogger(PoisonEntry.class);
     private static final int REPORT_INTERVAL_MILLIS = 1_000;
-    private static final int REPORT_TIMEOUT_MILLIS = 4_000;
     private static final int RETRY_MILLIS = 1_000;
 
     /**
@@ -75,21 +71,14 @@ public final class PoisonEntry {
 
     private final Raft raft;
     private final PeerContacts contacts;
-    private final NodeHealth health;
+    private final FateReports reports;
+    private final StandstillNotice notice;
     private final Supplier<@Nullable String> quarantine;
     private final Effects effects;
     private final int tickMillis;
     private final int patientTicks;
 
     private @Nullable StuckEntry stuckEntry;
-
-    /** What each other member has reported about the stuck entry. */
-    private final Map<Long, Fate> fates = new HashMap<>();
-
-    /** The tick at which each member last reported. */
-    private final Map<Long, Long> heard = new HashMap<>();
-
-    private long ticks;
 
     /** The members that an operator has declared missing; null until an operator has given up the entry. */
     private @Nullable Set<Long> missing;
@@ -110,8 +99,6 @@ public final class PoisonEntry {
     private int ticksToReport;
     private int ticksToRetry;
     private long leaderlessTicks;
-    private long loggedIndex;
-    private volatile @Nullable String standstill;
 
     /**
      * Creates the handler of one node.
@@ -128,7 +115,8 @@ public final class PoisonEntry {
             int electionTimeoutTicks) {
         this.raft = raft;
         this.contacts = contacts;
-        this.health = health;
+        reports = new FateReports(contacts, tickMillis);
+        notice = new StandstillNotice(health);
         this.quarantine = quarantine;
         this.effects = effects;
         this.tickMillis = tickMillis;
@@ -137,7 +125,7 @@ public final class PoisonEntry {
 
     /** Explains in full sentences why this node takes no SQL, or returns null if it is not stuck. Thread-safe. */
     public @Nullable String standstill() {
-        return standstill;
+        return notice.text();
     }
 
     /** Returns the index of the entry at which this node is stuck, or 0 if it is not stuck. */
@@ -157,8 +145,7 @@ public final class PoisonEntry {
             return; // stale: the worker was told to resume since
         }
         if (newStuck.index() != index()) {
-            fates.clear();
-            heard.clear();
+            reports.clear();
             missing = null;
         }
         stuckEntry = newStuck;
@@ -177,12 +164,7 @@ public final class PoisonEntry {
         if (now == null) {
             return;
         }
-        ticks++;
-        // A report that is not a promise expires unless it is repeated. Even a promise ends when its sender loses its
-        // disk.
-        fates.entrySet()
-                .removeIf(report -> contacts.isBlank(report.getKey())
-                        || !isPromise(report.getValue()) && !isPresent(report.getKey()));
+        reports.tick();
         if (--ticksToReport <= 0) {
             ticksToReport = REPORT_INTERVAL_MILLIS / tickMillis;
             raft.otherMembers().stream()
@@ -221,8 +203,7 @@ public final class PoisonEntry {
                 sendFate(from, report.index(), failed ? Fate.FAILED : Fate.APPLIED, failed ? missingThen : null);
             }
         } else if (report.index() == index()) {
-            fates.put(from, report.fate());
-            heard.put(from, ticks);
+            reports.add(from, report.fate());
             if (report.ordered()) {
                 acceptOperatorSkip(report.missing());
             }
@@ -274,14 +255,14 @@ public final class PoisonEntry {
                     ? "this node does not stand still at an entry."
                     : "this node stands at the entry at index " + index() + ", not " + index + ".";
         }
-        Set<Long> unnamed = new TreeSet<>(raft.otherMembers());
+        Set<Long> unnamed = reports.unheardOf(raft.otherMembers());
         unnamed.removeAll(absent);
-        unnamed.removeAll(fates.keySet());
-        List<Long> present =
-                absent.stream().filter(id -> id == raft.id() || isPresent(id)).toList();
+        List<Long> present = absent.stream()
+                .filter(id -> id == raft.id() || reports.isPresent(id))
+                .toList();
         if (!present.isEmpty()) {
             return names(present) + " is there, and not missing.";
-        } else if (fates.containsValue(Fate.APPLIED)) {
+        } else if (reports.hasAnyApplied()) {
             return "another node has applied the entry, and this one gets a copy of its state.";
         }
         return unnamed.isEmpty()
@@ -321,8 +302,7 @@ public final class PoisonEntry {
      */
     private boolean doAllFail() {
         List<Long> others = raft.otherMembers();
-        return !others.isEmpty()
-                && others.stream().allMatch(id -> fates.containsKey(id) && fates.get(id) != Fate.APPLIED);
+        return !others.isEmpty() && others.stream().allMatch(reports::hasFailed);
     }
 
     /**
@@ -330,7 +310,7 @@ public final class PoisonEntry {
      * only one to apply it.
      */
     private boolean mayTryAgain() {
-        return raft.confState().members().contains(raft.id()) || fates.containsValue(Fate.APPLIED);
+        return raft.confState().members().contains(raft.id()) || reports.hasAnyApplied();
     }
 
     /** Returns the member to ask for a copy of its state, because it has applied the entry; 0 if there is none. */
@@ -339,14 +319,10 @@ public final class PoisonEntry {
             return 0;
         }
         long leader = raft.leaderId();
-        if (fates.get(leader) == Fate.APPLIED || leader != 0 && leader != raft.id() && !understands(leader)) {
+        if (reports.hasApplied(leader) || leader != 0 && leader != raft.id() && !understands(leader)) {
             return leader; // an older release sends a copy if it has got that far, and stays silent otherwise
         }
-        return fates.entrySet().stream()
-                .filter(other -> other.getValue() == Fate.APPLIED && contacts.isConnected(other.getKey()))
-                .mapToLong(Map.Entry::getKey)
-                .min()
-                .orElse(0);
+        return reports.connectedWithEntry();
     }
 
     /** Resumes applying, after this node's state was replaced by another node's. */
@@ -381,19 +357,10 @@ public final class PoisonEntry {
         return stuckEntry != null && stuckEntry.remedy() == Remedy.GIVEN_UP;
     }
 
-    private boolean isPresent(long peer) {
-        Long last = heard.get(peer);
-        return last != null && ticks - last <= REPORT_TIMEOUT_MILLIS / tickMillis;
-    }
-
-    private static boolean isPromise(@Nullable Fate fate) {
-        return fate == Fate.GIVEN_UP || fate == Fate.FAILED;
-    }
-
     /** Returns the other members that have not given the entry up yet, except those declared missing. */
     private Set<Long> membersNotGivenUp() {
         return raft.otherMembers().stream()
-                .filter(id -> !isPromise(fates.get(id)))
+                .filter(id -> !reports.hasGivenUp(id))
                 .filter(id -> missing == null || !missing.contains(id))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -409,46 +376,12 @@ public final class PoisonEntry {
 
     private void describe() {
         StuckEntry now = stuckEntry;
-        String text = now == null
-                ? null
-                : "the entry at index " + now.index() + " can't be applied here: " + now.reason() + ". "
-                        + prospect(now);
-        standstill = text;
-        health.setStuckReason(text);
-        if (now != null && now.index() != loggedIndex) {
-            log.error(
-                    "this node stands still: the entry at index {} can't be applied here: {}. It asks the other members, and"
-                            + " GET /actuator/raft tells what it waits for",
-                    now.index(),
-                    now.reason());
-        } else if (now == null && loggedIndex != 0) {
-            log.warn("this node has got past the entry at index {} and goes on", loggedIndex);
+        if (now == null) {
+            notice.withdraw();
+        } else {
+            Set<Long> awaited = membersNotGivenUp();
+            notice.show(now, donor(), awaited, reports.unheardOf(awaited));
         }
-        loggedIndex = now == null ? 0 : now.index();
-    }
-
-    private String prospect(StuckEntry now) {
-        long donor = donor();
-        Set<Long> silent = membersNotGivenUp();
-        if (now.remedy() == Remedy.TRIES_AGAIN) {
-            return "It is tried once more.";
-        } else if (donor != 0) {
-            return "This node waits for a copy of the state of node " + NodeId.ofRaftId(donor) + ".";
-        } else if (now.remedy() == Remedy.IN_DOUBT) {
-            return "It may have been applied before this machine lost its power or its disk. If no node has it, let all go on"
-                    + " without it: " + HowTo.SKIP + " {\"index\":" + now.index() + "}.";
-        } else if (silent.isEmpty()) {
-            return "No node can apply it: it counts as a write that failed.";
-        }
-        Set<Long> unheard = new TreeSet<>(silent);
-        unheard.removeAll(fates.keySet());
-        if (unheard.isEmpty()) {
-            return "It is left out once " + names(silent) + " can say the same; see what is in the way there.";
-        }
-        return "It is left out once all members say that they can't apply it either; there is no word of "
-                + names(unheard)
-                + " yet. If that is lost for good: " + HowTo.SKIP + " {\"index\":" + now.index() + ",\"missing\":"
-                + HowTo.json(unheard.stream().map(NodeId::ofRaftId).toList()) + "}.";
     }
 
     private static String names(Collection<Long> ids) {

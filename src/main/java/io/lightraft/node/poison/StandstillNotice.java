@@ -1,0 +1,83 @@
+package io.lightraft.node.poison;
+
+import io.lightraft.advice.HowTo;
+import io.lightraft.id.NodeId;
+import io.lightraft.node.health.NodeHealth;
+import io.lightraft.node.poison.StuckEntry.Remedy;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells clients and operators why this node stands still, and what it waits for. Owned by the raft loop, except for
+ * {@link #text}.
+ */
+final class StandstillNotice {
+
+    /** All lines about a stuck entry have one logger, so that operators find them together. */
+    private static final Logger log = LoggerFactory.getLogger(PoisonEntry.class);
+
+    private final NodeHealth health;
+    private long loggedIndex;
+    private volatile @Nullable String text;
+
+    StandstillNotice(NodeHealth health) {
+        this.health = health;
+    }
+
+    /** Returns the explanation, or null if the node is not stuck. */
+    @Nullable
+    String text() {
+        return text;
+    }
+
+    /**
+     * Updates the explanation. Each entry is logged only once.
+     *
+     * @param donor the member that is asked for a copy of its state; 0 for none
+     * @param awaited the members that have yet to give the entry up
+     * @param unheard those of them from which there is no report
+     */
+    void show(StuckEntry now, long donor, Set<Long> awaited, Set<Long> unheard) {
+        text = "the entry at index " + now.index() + " can't be applied here: " + now.reason() + ". "
+                + prospect(now, donor, awaited, unheard);
+        health.setStuckReason(text);
+        if (now.index() != loggedIndex) {
+            log.error(
+                    "this node stands still: the entry at index {} can't be applied here: {}. It asks the other members, and"
+                            + " GET /actuator/raft tells what it waits for",
+                    now.index(),
+                    now.reason());
+        }
+        loggedIndex = now.index();
+    }
+
+    void withdraw() {
+        text = null;
+        health.setStuckReason(null);
+        if (loggedIndex != 0) {
+            log.warn("this node has got past the entry at index {} and goes on", loggedIndex);
+        }
+        loggedIndex = 0;
+    }
+
+    private static String prospect(StuckEntry now, long donor, Set<Long> awaited, Set<Long> unheard) {
+        if (now.remedy() == Remedy.TRIES_AGAIN) {
+            return "It is tried once more.";
+        } else if (donor != 0) {
+            return "This node waits for a copy of the state of node " + NodeId.ofRaftId(donor) + ".";
+        } else if (now.remedy() == Remedy.IN_DOUBT) {
+            return "It may have been applied before this machine lost its power or its disk. If no node has it, let all go on"
+                    + " without it: " + HowTo.SKIP + " {\"index\":" + now.index() + "}.";
+        } else if (awaited.isEmpty()) {
+            return "No node can apply it: it counts as a write that failed.";
+        } else if (unheard.isEmpty()) {
+            return "It is left out once " + NodeId.namesOfRaftIds(awaited) + " can say the same; see what is in the way there.";
+        }
+        return "It is left out once all members say that they can't apply it either; there is no word of "
+                + NodeId.namesOfRaftIds(unheard)
+                + " yet. If that is lost for good: " + HowTo.SKIP + " {\"index\":" + now.index() + ",\"missing\":"
+                + HowTo.json(unheard.stream().map(NodeId::ofRaftId).toList()) + "}.";
+    }
+}
