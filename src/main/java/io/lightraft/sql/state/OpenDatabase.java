@@ -51,14 +51,18 @@ final class OpenDatabase {
     private boolean deferredKeys;
     private boolean virtualTables;
 
+    private OpenDatabase(WriteConnection first) throws SQLException {
+        file = first.file();
+        use(first);
+    }
+
     /** Opens the file; see {@link SqliteStateMachine#open}. */
-    @SuppressWarnings("NullAway.Init") // connect() sets them all, or throws
-    OpenDatabase(Path file, ClusterLimits seed) {
-        this.file = file;
-        limits = seed;
+    static OpenDatabase open(Path file, ClusterLimits seed) {
+        WriteConnection writer = null;
         try {
             Files.createDirectories(Directories.of(file));
-            connect();
+            writer = new WriteConnection(file, seed);
+            return new OpenDatabase(writer);
         } catch (IOException | SQLException | IllegalStateException | DataAccessException e) {
             JdbcUtils.closeConnection(writer == null ? null : writer.connection());
             throw new NodeFault("can't open the database " + file + ": " + NodeFault.reason(e), e);
@@ -66,8 +70,13 @@ final class OpenDatabase {
     }
 
     private void connect() throws SQLException {
-        writer = new WriteConnection(file, limits);
-        InternalTables.prepare(writer, limits);
+        use(new WriteConnection(file, limits));
+    }
+
+    /** Takes a new connection, and reads the state through it. */
+    private void use(WriteConnection opened) throws SQLException {
+        writer = opened;
+        InternalTables.prepare(writer, writer.limits());
         limits = InternalTables.readLimits(writer.jdbc());
         writer.use(limits);
         executor = new CommandExecutor(writer);

@@ -56,7 +56,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
      * @throws NodeFault if the file can't be used, with the reason
      */
     public static SqliteStateMachine open(Path file, ClusterLimits seed) {
-        return new SqliteStateMachine(new OpenDatabase(file, seed));
+        return new SqliteStateMachine(OpenDatabase.open(file, seed));
     }
 
     public Path file() {

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Savepoints<S extends @Nullable Object> {
 
-    /** A savepoint, or a BEGIN, which has no name. A savepoint's name may be empty. */
-    private record Savepoint<S extends @Nullable Object>(
-            @Nullable String name, S state) {}
+    /** The names of the savepoints. A BEGIN has none; a savepoint's name may be empty. */
+    private final List<@Nullable String> names = new ArrayList<>();
 
-    private final List<Savepoint<S>> open = new ArrayList<>();
+    /** The state for each name, if the caller keeps states. */
+    private final List<S> states = new ArrayList<>();
 
     public boolean isEmpty() {
-        return open.isEmpty();
+        return names.isEmpty();
     }
 
     /** Whether a statement ends the transaction: COMMIT, ROLLBACK, or RELEASE of the savepoint that opened it. */
@@ -33,51 +33,39 @@ public final class Savepoints<S extends @Nullable Object> {
      * @return the state after the statement
      */
     public S follow(TransactionControl control, S now) {
-        int at = last(control.savepoint());
-        return switch (control.kind()) {
-            case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY -> {
-                S state = undo(0, now); // rolls back an earlier transaction that was lost and never ended
-                open.clear();
-                open.add(new Savepoint<>(null, state));
-                yield state;
-            }
-            case SAVEPOINT -> {
-                open.add(new Savepoint<>(control.savepoint(), now));
-                yield now;
-            }
-            case RELEASE -> {
-                open.subList(at < 0 ? open.size() : at, open.size()).clear();
-                yield now;
-            }
-            case ROLLBACK_TO -> undo(at, now);
-            case COMMIT, ROLLBACK -> {
-                S state = control.kind() == TransactionControl.Kind.COMMIT ? now : undo(0, now);
-                open.clear();
-                yield state;
-            }
-            case NONE -> now;
-        };
-    }
-
-    /** Updates the stack after a successful statement, for callers that keep no state. */
-    @SuppressWarnings("NullAway") // S may be null, but NullAway doesn't see that
-    public void follow(TransactionControl control) {
-        follow(control, null);
-    }
-
-    private S undo(int at, S now) {
-        if (at < 0 || at >= open.size()) {
-            return now;
+        int undone =
+                switch (control.kind()) {
+                    // BEGIN rolls back an earlier transaction that was lost and never ended.
+                    case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY, ROLLBACK -> 0;
+                    case ROLLBACK_TO -> last(control.savepoint());
+                    case SAVEPOINT, RELEASE, COMMIT, NONE -> -1;
+                };
+        S state = undone < 0 || isEmpty() ? now : states.get(undone);
+        follow(control);
+        if (states.size() < names.size()) {
+            states.add(state);
         }
-        open.subList(at + 1, open.size()).clear();
-        return open.get(at).state();
+        states.subList(names.size(), states.size()).clear();
+        return state;
+    }
+
+    /** Updates the stack after a successful statement, for callers that never keep a state. */
+    public void follow(TransactionControl control) {
+        int at = last(control.savepoint());
+        switch (control.kind()) {
+            case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY -> {
+                names.clear();
+                names.add(null);
+            }
+            case SAVEPOINT -> names.add(control.savepoint());
+            case RELEASE -> names.subList(at < 0 ? names.size() : at, names.size()).clear();
+            case ROLLBACK_TO -> names.subList(at < 0 ? names.size() : at + 1, names.size()).clear();
+            case COMMIT, ROLLBACK -> names.clear();
+            case NONE -> {}
+        }
     }
 
     private int last(String name) {
-        int at = open.size() - 1;
-        while (at >= 0 && !name.equals(open.get(at).name())) {
-            at--;
-        }
-        return at;
+        return names.lastIndexOf(name);
     }
 }
