@@ -3,6 +3,8 @@ package io.lightraft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
+import io.lightraft.node.SimulationTally.Kind;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,17 @@ class PoisonSimulationTests {
         SimulationTally total = new SimulationTally();
         LongStream.of(seeds).parallel().forEach(seed -> total.add(play(seed)));
         System.out.println(seeds.length + " episodes: " + total);
+        total.assertReached(
+                seeds.length,
+                Map.of(
+                        Kind.POISON_ENTRIES, 0.15,
+                        Kind.LEFT_OUT, 0.15,
+                        Kind.COPIES, 0.05,
+                        Kind.OPERATORS_ASKED, 0.01,
+                        Kind.ANSWERS, 10.0));
+        assertThat(total.get(Kind.ONLY_COPIES_LOST))
+                .as("episodes that end before their answers are checked")
+                .isLessThanOrEqualTo(2 + seeds.length / 50);
     }
 
     private static SimulationTally play(long seed) {

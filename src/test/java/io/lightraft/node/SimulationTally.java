@@ -1,5 +1,7 @@
 package io.lightraft.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +26,8 @@ public final class SimulationTally {
         ONLY_COPIES_LOST
     }
 
+    private static final int FEWEST_EPISODES = 10;
+
     private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
 
     void count(Kind kind, long times) {
@@ -32,6 +36,25 @@ public final class SimulationTally {
 
     synchronized void add(SimulationTally other) {
         other.counts.forEach(this::count);
+    }
+
+    synchronized long get(Kind kind) {
+        return counts.getOrDefault(kind, 0L);
+    }
+
+    /**
+     * Fails if the episodes hardly reach what they are meant to test. A few episodes, as when a seed is run again, are
+     * not judged.
+     *
+     * @param least how often each kind must happen in an average episode; the total is rounded down. Keep it far below
+     *     the usual rate, as any change to the nodes gives each seed another course
+     */
+    void assertReached(int episodes, Map<Kind, Double> least) {
+        if (episodes >= FEWEST_EPISODES) {
+            least.forEach((kind, rate) -> assertThat(get(kind))
+                    .as("%s in %d episodes: %s", kind, episodes, this)
+                    .isGreaterThanOrEqualTo((long) (rate * episodes)));
+        }
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.lightraft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
+import io.lightraft.node.SimulationTally.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +20,15 @@ class SimulationTests {
         SimulationTally total = new SimulationTally();
         LongStream.of(seeds).parallel().forEach(seed -> total.add(play(seed)));
         System.out.println(seeds.length + " episodes: " + total);
+        total.assertReached(
+                seeds.length,
+                Map.of(
+                        Kind.CRASHES, 0.5,
+                        Kind.ELECTIONS, 1.5,
+                        Kind.SNAPSHOTS_INSTALLED, 0.1,
+                        Kind.DISKS_EMPTIED, 0.03,
+                        Kind.TRANSACTIONS, 0.2,
+                        Kind.ANSWERS, 15.0));
     }
 
     @Test
