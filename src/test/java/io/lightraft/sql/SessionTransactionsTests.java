@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +64,7 @@ class SessionTransactionsTests {
     private final Session session = new Session();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final CountDownLatch never = new CountDownLatch(1);
+    private final CountDownLatch unanswered = new CountDownLatch(1);
     private SingleNode node;
     private Database database;
     private volatile @Nullable NodeId leader = NodeId.of(0);
@@ -74,6 +76,7 @@ class SessionTransactionsTests {
         PeerCalls peers = (peer, json, timeout) -> {
             byte[] answer = state == Leader.FROZEN ? new byte[0] : node.transactions.handle(NodeId.of(0), json);
             if (state != Leader.WELL) {
+                unanswered.countDown();
                 await(never);
             }
             return answer;
@@ -323,16 +326,20 @@ class SessionTransactionsTests {
     }
 
     @Test
-    void aTransactionBeginsWithTheNextLeaderWhenTheFirstIsFrozen() {
+    void aTransactionBeginsWithTheNextLeaderWhenTheFirstIsFrozen() throws InterruptedException {
         state = Leader.FROZEN;
         CompletableFuture<String> first = CompletableFuture.supplyAsync(
                 () -> {
                     run("BEGIN", LONG);
-                    return run("SELECT 1", LONG);
+                    return run("INSERT INTO t VALUES(1)", LONG);
                 },
                 threads);
+        assertThat(unanswered.await(LONG.toSeconds(), TimeUnit.SECONDS))
+                .as("the frozen leader was asked")
+                .isTrue();
         leader = HERE; // this node leads now, so no call is needed
-        assertThat(first).succeedsWithin(Duration.ofSeconds(5)).asString().contains("1");
-        assertThat(run("COMMIT", LONG)).doesNotContain("rolled back");
+        assertThat(first).succeedsWithin(LONG.dividedBy(2)).isEqualTo("changed 1 1");
+        run("COMMIT", LONG);
+        assertThat(rows()).isEqualTo("[[1]]");
     }
 }

@@ -2,6 +2,8 @@ package io.lightraft.sql.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,18 +18,32 @@ class NativeLibraryTests {
     @TempDir
     Path directory;
 
-    /** Another test in this process may already have loaded the library. */
+    /** Runs in a separate process: in that of the tests, another test may have been the first. */
+    public static void main(String[] dataDirectories) throws SQLException {
+        for (String data : dataDirectories) {
+            NativeLibrary.load(Path.of(data));
+            System.out.writeBytes((temporaryFiles() + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
     @Test
-    void theFirstNodeOfTheProcessSaysWhereSqliteKeepsItsTemporaryFiles() throws Exception {
-        Path data = Files.createDirectory(directory.resolve("Jörg's data"));
-        NativeLibrary.load(data);
-        String first = temporaryFiles();
-        assertThat(Path.of(first)).isAbsolute();
+    void theFirstNodeOfTheProcessSaysWhereSqliteKeepsItsTemporaryFiles() throws IOException {
+        Path first = Files.createDirectory(directory.resolve("Jörg's data"));
+        Path second = Files.createDirectory(directory.resolve("other data"));
 
-        NativeLibrary.load(directory);
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        NativeLibraryTests.class.getName(),
+                        first.toString(),
+                        second.toString())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
 
-        assertThat(temporaryFiles()).isEqualTo(first);
-        assertThat(data).isEmptyDirectory();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(output.lines()).containsExactly(first.toString(), first.toString());
+        assertThat(first).isEmptyDirectory();
     }
 
     private static String temporaryFiles() throws SQLException {
