@@ -80,7 +80,8 @@ public final class BlankNodeAdmission {
 
     private void admitIfPossible() {
         asked.values().removeIf(question -> question.term() != raft.term());
-        for (Map.Entry<Long, Applicant> entry : Map.copyOf(asked).entrySet()) {
+        // Not Map.copyOf, whose order differs from process to process: a simulation's seed must decide everything.
+        for (Map.Entry<Long, Applicant> entry : new TreeMap<>(asked).entrySet()) {
             boolean possible = ownTermCommitted.getAsBoolean() && raft.isFreeForConfChange();
             if (possible && entry.getValue().index() == 0) {
                 admit(entry.getKey(), entry.getValue());
