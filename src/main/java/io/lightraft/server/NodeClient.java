@@ -53,7 +53,8 @@ public final class NodeClient {
      */
     public HttpRequest.Builder to(String address, String target) throws IOException {
         try {
-            return HttpRequest.newBuilder(NodeUri.of(new URI((tls == null ? "http://" : "https://") + address + target)));
+            return HttpRequest.newBuilder(
+                    NodeUri.of(new URI((tls == null ? "http://" : "https://") + address + target)));
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException(e);
         }

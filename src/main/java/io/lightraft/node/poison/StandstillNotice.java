@@ -73,7 +73,8 @@ final class StandstillNotice {
         } else if (awaited.isEmpty()) {
             return "No node can apply it: it counts as a write that failed.";
         } else if (unheard.isEmpty()) {
-            return "It is left out once " + NodeId.namesOfRaftIds(awaited) + " can say the same; see what is in the way there.";
+            return "It is left out once " + NodeId.namesOfRaftIds(awaited)
+                    + " can say the same; see what is in the way there.";
         }
         return "It is left out once all members say that they can't apply it either; there is no word of "
                 + NodeId.namesOfRaftIds(unheard)

@@ -159,7 +159,10 @@ final class LargestRowid {
         /** A random rowid is one of 2^62 positive numbers, so it is not found in the statement or its parameters. */
         private boolean mayBeRandom(long rowid) {
             if (numbers == null) {
-                numbers = Stream.of(List.of(statement.sql()), statement.positional(), statement.named().values())
+                numbers = Stream.of(
+                                List.of(statement.sql()),
+                                statement.positional(),
+                                statement.named().values())
                         .flatMap(Collection::stream)
                         .flatMapToLong(Watch::numbersIn)
                         .sorted()

@@ -33,13 +33,12 @@ public final class Savepoints<S extends @Nullable Object> {
      * @return the state after the statement
      */
     public S follow(TransactionControl control, S now) {
-        int undone =
-                switch (control.kind()) {
-                    // BEGIN rolls back an earlier transaction that was lost and never ended.
-                    case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY, ROLLBACK -> 0;
-                    case ROLLBACK_TO -> last(control.savepoint());
-                    case SAVEPOINT, RELEASE, COMMIT, NONE -> -1;
-                };
+        int undone = switch (control.kind()) {
+            // BEGIN rolls back an earlier transaction that was lost and never ended.
+            case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY, ROLLBACK -> 0;
+            case ROLLBACK_TO -> last(control.savepoint());
+            case SAVEPOINT, RELEASE, COMMIT, NONE -> -1;
+        };
         S state = undone < 0 || isEmpty() ? now : states.get(undone);
         follow(control);
         if (states.size() < names.size()) {
@@ -58,8 +57,10 @@ public final class Savepoints<S extends @Nullable Object> {
                 names.add(null);
             }
             case SAVEPOINT -> names.add(control.savepoint());
-            case RELEASE -> names.subList(at < 0 ? names.size() : at, names.size()).clear();
-            case ROLLBACK_TO -> names.subList(at < 0 ? names.size() : at + 1, names.size()).clear();
+            case RELEASE ->
+                names.subList(at < 0 ? names.size() : at, names.size()).clear();
+            case ROLLBACK_TO ->
+                names.subList(at < 0 ? names.size() : at + 1, names.size()).clear();
             case COMMIT, ROLLBACK -> names.clear();
             case NONE -> {}
         }
