@@ -1,18 +1,16 @@
 package io.lightraft.sql;
 
 import io.lightraft.sql.RequestLog.Outcome;
+import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.ResultSink;
-import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.SqlErrors;
 import java.io.IOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the answers to a plan's statements, and passes one answer per SQL string on to a sink. That is the answer of
  * the string's last statement, or of its first failed one, which ends the string. Confined to one request.
  */
-final class AnswerCounter implements ResultSink {
+final class AnswerCounter extends ForwardingSink {
 
     private static final ResultSink UNWANTED = (code, message) -> {};
 
@@ -53,35 +51,15 @@ final class AnswerCounter implements ResultSink {
         return ownFailure;
     }
 
-    private ResultSink wanted() {
+    @Override
+    protected ResultSink target() {
         return plan.answersString(next) ? sink : UNWANTED;
     }
 
-    private void succeeded() {
+    @Override
+    protected void answered() {
         lastFailed = false;
         last = next++;
-    }
-
-    @Override
-    public void columns(List<Column> columns) throws IOException {
-        wanted().columns(columns);
-    }
-
-    @Override
-    public void row(@Nullable Object[] values) throws IOException {
-        wanted().row(values);
-    }
-
-    @Override
-    public void endOfRows() throws IOException {
-        wanted().endOfRows();
-        succeeded();
-    }
-
-    @Override
-    public void changed(long rowsAffected, long lastInsertRowid) throws IOException {
-        wanted().changed(rowsAffected, lastInsertRowid);
-        succeeded();
     }
 
     @Override

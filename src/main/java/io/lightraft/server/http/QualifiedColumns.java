@@ -5,6 +5,7 @@ import io.lightraft.sql.ParsedRequest;
 import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
+import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.SqlFailure;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Implements {@code qualify_columns}: prefixes each column's name with its table's, so that {@code SELECT *} from two
  * tables has no duplicate names.
  */
-final class QualifiedColumns implements ResultSink {
+final class QualifiedColumns extends ForwardingSink {
 
     static final String KEY = "qualify_columns";
 
@@ -73,25 +74,12 @@ final class QualifiedColumns implements ResultSink {
     }
 
     @Override
-    public void row(@Nullable Object[] values) throws IOException {
-        sink.row(values);
+    protected ResultSink target() {
+        return sink;
     }
 
     @Override
-    public void endOfRows() throws IOException {
+    protected void answered() {
         complete++;
-        sink.endOfRows();
-    }
-
-    @Override
-    public void changed(long rowsAffected, long lastInsertRowid) throws IOException {
-        complete++;
-        sink.changed(rowsAffected, lastInsertRowid);
-    }
-
-    @Override
-    public void failed(int code, String message) throws IOException {
-        complete++;
-        sink.failed(code, message);
     }
 }
