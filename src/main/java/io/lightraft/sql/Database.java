@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
+import io.lightraft.sql.RequestLog.Outcome;
 import io.lightraft.sql.StatementPlan.Situation;
 import io.lightraft.sql.api.Description;
 import io.lightraft.sql.api.ReadLevel;
@@ -16,6 +17,7 @@ import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionLimits;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -75,18 +77,37 @@ public final class Database implements SqlEngine {
 
     @Override
     public void run(Session session, Statement given, ReadOptions options, ResultSink sink) throws IOException {
-        List<List<ParsedStatement>> strings = withinLimits(new ParsedRequest(List.of(given)).strings());
+        ParsedRequest request = new ParsedRequest(List.of(given));
+        List<List<ParsedStatement>> strings = withinLimits(request.strings());
+        RequestKey key =
+                strings.isEmpty() ? null : session.keyFor(strings.get(0).get(0));
         if (strings.isEmpty()) {
             sink.nothing();
-        } else {
+        } else if (key == null) {
             runPlan(session, StatementPlan.ofString(strings.get(0)), options, sink);
+        } else {
+            runRequest(session, request, key.take(false, options), sink);
         }
     }
 
     @Override
-    public void runLines(Session session, List<List<ParsedStatement>> lines, ReadOptions options, ResultSink sink)
+    public void runQueued(Session session, Collection<QueuedStatement> queue, ReadOptions options, ResultSink sink)
             throws IOException {
-        runPlan(session, StatementPlan.ofSession(withinLimits(lines)), options, sink);
+        commands.checkTrusted();
+        StatementPlan plan = StatementPlan.ofQueue(queue, readers.limits());
+        RequestKey key = session.keyFor(plan.statements().get(0));
+        if (key == null) {
+            runPlan(session, plan, options, sink);
+        } else if (plan.size() == 1) {
+            runRequest(session, plan.oneWrite(), key.take(false, options), sink);
+        } else {
+            ParsedRequest write = plan.oneWrite();
+            WriteOptions atomic = key.take(true, options);
+            sink.nothing(); // for BEGIN
+            if (runRequest(session, write, atomic, sink) == Outcome.DONE) {
+                sink.nothing(); // for COMMIT
+            }
+        }
     }
 
     @Override
@@ -108,23 +129,31 @@ public final class Database implements SqlEngine {
     @Override
     public void execute(Session session, ParsedRequest request, WriteOptions options, ResultSink sink)
             throws IOException {
+        runRequest(session, request, options, sink);
+    }
+
+    private Outcome runRequest(Session session, ParsedRequest request, WriteOptions options, ResultSink sink)
+            throws IOException {
         if (session.isReadOnly()) {
             throw new ReplicaException.Rejected("this user may only read. Nothing was done.");
         }
         List<List<ParsedStatement>> strings = withinLimits(request.strings());
         if (strings.isEmpty()) {
-            return;
+            return Outcome.DONE;
         }
         IdempotencyKey key = key(options, request.given());
         ReadOptions reading = new ReadOptions(ReadLevel.LINEARIZABLE, null, options.timeout(), options.endsWork());
         try {
-            requests.measure(session, strings.stream().flatMap(List::stream).toList(), () -> {
-                Situation now = runner.situation(reads.call(session, reading));
-                StatementPlan plan = StatementPlan.ofRequest(strings, options.atomic(), key, now);
-                AnswerCounter answers = new AnswerCounter(sink, plan);
-                runner.runRequest(session, plan, options.atomic(), reading, answers);
-                return answers.outcome();
-            });
+            return requests.measure(
+                    session, strings.stream().flatMap(List::stream).toList(), () -> {
+                        Situation now = runner.situation(reads.call(session, reading));
+                        StatementPlan plan = StatementPlan.ofRequest(strings, options.atomic(), key, now);
+                        AnswerCounter answers = new AnswerCounter(sink, plan);
+                        runner.runRequest(session, plan, options.atomic(), reading, answers);
+                        return answers.outcome();
+                    });
+        } catch (ReplicaException.OutcomeUnknown e) {
+            throw key == null ? e : ReplicaException.OutcomeUnknown.withKey();
         } finally {
             transactions.close(session); // rolls back a transaction that a failure left open
         }

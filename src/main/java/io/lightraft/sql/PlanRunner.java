@@ -54,7 +54,7 @@ final class PlanRunner {
      * @throws ReplicaException if the next statement was not run, or its outcome is unknown
      */
     void runSteps(Session session, StatementPlan plan, ReadOptions options, AnswerCounter answers) throws IOException {
-        while (answers.next() < plan.size()) {
+        while (!plan.endsBefore(answers.next())) {
             boolean wasOpen = session.isInTransaction();
             session.createdRelations = wasOpen ? session.createdRelations : null;
             RequestContext call = reads.call(session, options);

@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.DurationStats;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.latency.Latencies;
 import io.lightraft.sql.latency.SlowStatements;
@@ -124,7 +125,7 @@ public final class RequestLog {
         return slowNanos == Long.MAX_VALUE ? null : Duration.ofNanos(slowNanos);
     }
 
-    void measure(Session session, List<ParsedStatement> statements, Request request) throws IOException {
+    Outcome measure(Session session, List<ParsedStatement> statements, Request request) throws IOException {
         long start = System.nanoTime();
         Outcome outcome = Outcome.FAILED;
         UserLimits limits = session.limits();
@@ -132,11 +133,15 @@ public final class RequestLog {
             limits.begin();
             try {
                 outcome = request.perform();
+                return outcome;
             } finally {
                 limits.end();
             }
         } catch (ReplicaException e) {
             outcome = Outcome.of(e);
+            throw e;
+        } catch (SqlFailure e) { // from a sink that gives up at the first failure
+            outcome = Outcome.of(e.code());
             throw e;
         } finally {
             long nanos = System.nanoTime() - start;

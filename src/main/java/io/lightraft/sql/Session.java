@@ -35,7 +35,8 @@ public final class Session {
     @Nullable
     OpenTransaction transaction;
 
-    private @Nullable String keyOfCommit;
+    @Nullable
+    RequestKey key;
 
     /** The sizes of the views and tables that the current statements or the open transaction have created. */
     @Nullable
@@ -140,21 +141,25 @@ public final class Session {
     }
 
     /**
-     * Sets the idempotency key of the session's next COMMIT.
+     * Sets the idempotency key of the request that begins. The request may then make one write or COMMIT.
      *
-     * @param key identifies the COMMIT if it is sent again, to any node and session; null for none
+     * @param text identifies that write if it is sent again, to any node and session; null for none
      */
-    public void commitOnce(@Nullable String key) {
-        keyOfCommit = key;
+    public void useKey(@Nullable String text) {
+        key = text == null ? null : new RequestKey(text);
     }
 
-    /** Returns and clears the key of the COMMIT that is about to run; null if there is none. */
+    /** Returns the key if the statements that begin with this one have to be the request's one write, or else null. */
+    @Nullable
+    RequestKey keyFor(ParsedStatement first) {
+        return isInTransaction() || first.control().ends() ? null : key;
+    }
+
+    /** Takes the key for the COMMIT that is about to run; null if the request has none. */
     @Nullable
     IdempotencyKey takeKey() {
-        String key = keyOfCommit;
-        keyOfCommit = null;
         try {
-            return key == null ? null : TransactionClient.keyOfCommit(key);
+            return key == null ? null : TransactionClient.keyOfCommit(key.take());
         } catch (IllegalArgumentException e) {
             throw new ReplicaException.Rejected(String.valueOf(e.getMessage()));
         }

@@ -8,6 +8,7 @@ import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -21,19 +22,16 @@ public interface SqlEngine {
     void run(Session session, Statement statement, ReadOptions options, ResultSink sink) throws IOException;
 
     /**
-     * Runs statements in order, each as if it was sent alone after the previous one was answered. Where possible they
-     * are sent together, but the answers don't show it. An exception refers to the first unanswered statement.
+     * Runs the first statement of a {@link StatementQueue}, and those after it that don't have to wait for an answer.
+     * Answers go to the sink, which may take the statements off the queue. An exception refers to the first unanswered
+     * statement.
      *
-     * <p>Stops early after a failure if its line has more statements, if it is {@linkplain SqlErrors#isOfLightraft not
-     * SQLite's}, or if it ended an open transaction: the client may not want the rest to run then. At least one
-     * statement is answered.
-     *
-     * @param lines the statements of each input line; no line is empty
+     * <p>Stops early after a failure if the next statement needed a success, if it is {@linkplain
+     * SqlErrors#isOfLightraft not SQLite's}, or if it ended an open transaction: the client may not want the rest to run
+     * then. At least one statement is answered.
      */
-    default void runLines(Session session, List<List<ParsedStatement>> lines, ReadOptions options, ResultSink sink)
-            throws IOException {
-        run(session, lines.get(0).get(0).statement(), options, sink);
-    }
+    void runQueued(Session session, Collection<QueuedStatement> queue, ReadOptions options, ResultSink sink)
+            throws IOException;
 
     /**
      * Describes one statement without running it, within the session's transaction if one is open.
@@ -43,7 +41,7 @@ public interface SqlEngine {
     Description describe(Session session, ParsedStatement statement, ReadOptions options) throws IOException;
 
     /** Rolls back the session's open transaction, if any. Must also be called when a session is no longer used. */
-    default void close(Session session) {}
+    void close(Session session);
 
     /**
      * Runs statements as one log entry. Some statements can't be part of an entry because their answer differs from

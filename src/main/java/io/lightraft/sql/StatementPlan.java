@@ -1,11 +1,13 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.QueuedStatement.Dependency;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.file.ClusterLimits;
 import io.lightraft.sql.text.Savepoints;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
@@ -14,6 +16,7 @@ import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -86,6 +89,9 @@ final class StatementPlan {
     }
 
     private final List<ParsedStatement> statements = new ArrayList<>();
+    /** The same statements as their queue has them; empty if they came another way. */
+    private final List<QueuedStatement> queued = new ArrayList<>();
+
     /** Marks the last statement of each line. A failure skips the rest of its line. */
     private final BitSet lines = new BitSet();
 
@@ -111,14 +117,22 @@ final class StatementPlan {
         strings = (BitSet) lines.clone();
     }
 
-    /**
-     * Plans the lines that a session has received so far. More may follow.
-     *
-     * @param lines the statements of each line; no line is empty
-     */
-    static StatementPlan ofSession(List<List<ParsedStatement>> lines) {
-        StatementPlan plan = new StatementPlan(lines);
-        plan.strings.set(0, plan.size());
+    /** Plans the head of a session's queue, up to the first statement that has to wait for an answer. */
+    static StatementPlan ofQueue(Collection<QueuedStatement> queue, ClusterLimits limits) {
+        StatementPlan plan = new StatementPlan(List.of());
+        for (QueuedStatement queued : queue) {
+            if (plan.size() > 0) {
+                Dependency dependency = queued.dependency();
+                if (dependency == Dependency.ANSWER) {
+                    break;
+                }
+                plan.lines.set(plan.size() - 1, dependency == Dependency.NONE);
+            }
+            plan.lines.set(plan.size());
+            plan.strings.set(plan.size());
+            plan.statements.add(queued.parsed().within(limits));
+            plan.queued.add(queued);
+        }
         return plan;
     }
 
@@ -231,6 +245,31 @@ final class StatementPlan {
         }
     }
 
+    /** Whether this many statements, with this many characters in all, are as much as a step takes. */
+    static boolean isFull(int count, int length) {
+        return count >= MAX_TOGETHER || length >= Command.PART_BYTES;
+    }
+
+    /**
+     * Returns what an idempotency key stands for, in the plan of a queue: the only statement, or those
+     * between BEGIN and COMMIT.
+     *
+     * @throws ReplicaException.Rejected if the plan is neither
+     */
+    ParsedRequest oneWrite() {
+        boolean transaction = size() > 2
+                && statements.get(0).control().isBegin()
+                && statements.get(size() - 1).control().kind() == TransactionControl.Kind.COMMIT;
+        if (size() > 1 && !transaction) {
+            throw RequestKey.notOneWrite();
+        }
+        int begin = transaction ? 1 : 0;
+        int end = size() - begin;
+        return new ParsedRequest(
+                queued.subList(begin, end).stream().map(QueuedStatement::given).toList(),
+                statements.subList(begin, end));
+    }
+
     int size() {
         return statements.size();
     }
@@ -242,6 +281,12 @@ final class StatementPlan {
     /** Whether the whole plan is meant to run as one write or in one snapshot, rather than string by string. */
     boolean isSingleStep() {
         return singleStep != null;
+    }
+
+    /** Whether the plan ends before this statement. Its server may have changed its mind, for example to shut down. */
+    boolean endsBefore(int statement) {
+        return statement >= size()
+                || statement > 0 && !queued.isEmpty() && queued.get(statement).dependency() == Dependency.ANSWER;
     }
 
     /** Whether the statement is the only one in its string. */
@@ -384,8 +429,7 @@ final class StatementPlan {
         int end = at + 1;
         int length = first.text().sql().length();
         while (end < size()
-                && end - at < MAX_TOGETHER
-                && length < Command.PART_BYTES
+                && !isFull(end - at, length)
                 && lines.get(end - 1) != sameLine
                 && (sameLine || lines.get(end))
                 && !now.isEntryOfItsOwn(statements.get(end - 1))

@@ -49,6 +49,9 @@ final class Writes {
      * @throws KeyReusedException if the key was used before with other statements; nothing was done
      */
     void write(RequestContext call, Step step, AnswerCounter answers) throws IOException {
+        if (call.session().key != null && step.key() == null) {
+            throw RequestKey.notOneWrite(); // it follows the end of a transaction
+        }
         List<StatementResult> results = results(call, step);
         boolean again = undidAll(results)
                 && step.mode() != Mode.ATOMIC

@@ -2,9 +2,9 @@
  * SQL on a replica: sessions, reads, writes and transactions, for the servers that users connect to.
  *
  * <pre>
- *   text ─► ParsedStatement ─► Database ───────────┬─► Writes ─► the log
- *           parsed once        StatementPlan says  ├─► Reads ─► this node's file
- *                              what goes together  └─► SessionTransactions ─► the leader
+ *   text ─► ParsedStatement ─┬─► StatementQueue ─┬─► Database ───────────┬─► Writes ─► the log
+ *           parsed once      │   of a session    │   StatementPlan says  ├─► Reads ─► this node's file
+ *                            └─► ParsedRequest ──┘   what goes together  └─► SessionTransactions ─► the leader
  * </pre>
  *
  * <ul>

@@ -385,15 +385,47 @@ class HranaTests {
         assertThat(commit(1, null, t + "-never").toString()).contains("SQLITE_BUSY", "rolled back");
     }
 
+    @Test
+    void aSequenceWithAKeyLeavesTheOpenTransactionToItsClient() throws Exception {
+        client.run(0, "BEGIN");
+        client.run(0, "INSERT INTO " + t + "(v) VALUES('b')");
+        Object sequence = Map.of("type", "sequence", "sql", "INSERT INTO " + t + "(v) VALUES('c')");
+        JsonNode results = withKey(0, client.baton, t, sequence, execute("COMMIT"), CLOSE);
+        assertThat(results.findValuesAsString("type")).doesNotContain("error");
+        assertThat(rows()).isEqualTo("a b c");
+    }
+
+    @Test
+    void aWriteThatFollowsTheEndOfATransactionIsNotDoneWithoutTheKey() throws Exception {
+        String insert = "INSERT INTO " + t + "(v) VALUES('again and again')";
+        for (String end : List.of("COMMIT", "ROLLBACK")) {
+            List<Object> steps = List.of(
+                    Map.of("stmt", statement(end)), Map.of("stmt", statement(insert), "condition", HranaClient.ok(0)));
+            for (Object request : List.of(
+                    Map.of("type", "batch", "batch", Map.of("steps", steps)),
+                    Map.of("type", "sequence", "sql", end + ";" + insert))) {
+                client = new HranaClient(cluster);
+                client.run(0, "BEGIN");
+                assertThat(withKey(0, client.baton, t + request.hashCode(), request, CLOSE)
+                                .toString())
+                        .contains("has to be one write");
+            }
+        }
+        assertThat(rows()).isEqualTo("a");
+    }
+
     private JsonNode commit(int node, @Nullable String baton, String key) throws Exception {
+        return withKey(node, baton, key, execute("COMMIT"), CLOSE).get(0);
+    }
+
+    private JsonNode withKey(int node, @Nullable String baton, String key, Object... requests) throws Exception {
         Map<String, Object> body = new HashMap<>();
         body.put("baton", baton);
-        body.put("requests", List.of(execute("COMMIT"), CLOSE));
+        body.put("requests", requests);
         return cluster.http(node)
                 .post("/v2/pipeline", new JsonMapper().writeValueAsString(body), "Idempotency-Key", key)
                 .json()
-                .get("results")
-                .get(0);
+                .get("results");
     }
 
     private static Map<String, Object> describe(String sql) {

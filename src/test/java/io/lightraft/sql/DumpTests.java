@@ -102,8 +102,12 @@ class DumpTests {
                 }
             }
             case TOGETHER ->
-                database.runLines(
-                        session, statements.stream().map(ParsedStatement::parse).toList(), ReadOptions.DEFAULT, sink);
+                database.runQueued(
+                        session,
+                        RecordedStatement.ofLines(
+                                statements.stream().map(ParsedStatement::parse).toList()),
+                        ReadOptions.DEFAULT,
+                        sink);
             case AS_ONE_STRING ->
                 database.execute(
                         session, List.of(Statement.of(dump)), new WriteOptions(false, Duration.ofSeconds(30)), sink);

@@ -1,12 +1,14 @@
 package io.lightraft.sql;
 
 import io.lightraft.sql.api.Description;
+import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Statement;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -87,10 +89,10 @@ public final class HookedEngine implements SqlEngine {
     }
 
     @Override
-    public void runLines(Session session, List<List<ParsedStatement>> lines, ReadOptions options, ResultSink sink)
+    public void runQueued(Session session, Collection<QueuedStatement> queue, ReadOptions options, ResultSink sink)
             throws IOException {
         readOptions.add(options);
-        hook.around(beforeRow -> engine.runLines(session, lines, options, new WatchedSink(sink, beforeRow)));
+        hook.around(beforeRow -> engine.runQueued(session, queue, options, new WatchedSink(sink, beforeRow)));
     }
 
     @Override
@@ -116,7 +118,7 @@ public final class HookedEngine implements SqlEngine {
         engine.close(session);
     }
 
-    private static final class WatchedSink implements ResultSink {
+    private static final class WatchedSink extends ForwardingSink {
 
         private final ResultSink sink;
         private final LongConsumer beforeRow;
@@ -140,23 +142,8 @@ public final class HookedEngine implements SqlEngine {
         }
 
         @Override
-        public void endOfRows() throws IOException {
-            sink.endOfRows();
-        }
-
-        @Override
-        public void changed(long rowsAffected, long lastInsertRowid) throws IOException {
-            sink.changed(rowsAffected, lastInsertRowid);
-        }
-
-        @Override
-        public void failed(int code, String message) throws IOException {
-            sink.failed(code, message);
-        }
-
-        @Override
-        public void nothing() throws IOException {
-            sink.nothing();
+        protected ResultSink target() {
+            return sink;
         }
     }
 }

@@ -105,7 +105,7 @@ class LargeWritesTests {
                             first, "INSERT INTO t VALUES(9223372036854775807, 'last')", "INSERT INTO t(b) VALUES('x')")
                     .map(line -> ParsedStatement.parse(Statement.of(line)))
                     .toList();
-            node.database.runLines(session, lines, ReadOptions.DEFAULT, sink);
+            node.database.runQueued(session, RecordedStatement.ofLines(lines), ReadOptions.DEFAULT, sink);
             assertThat(sink.lines).as(first).hasSize(2).last().asString().startsWith("failed " + SqlErrors.REFUSED);
         }
         assertThat(run("SELECT max(a) FROM t")).contains("row [20000]");
@@ -172,7 +172,7 @@ class LargeWritesTests {
         for (List<List<ParsedStatement>> lines :
                 List.of(List.of(both), List.of(both.subList(0, 1), both.subList(1, 2)))) {
             RecordingSink sink = new RecordingSink();
-            node.database.runLines(session, lines, SOON, sink);
+            node.database.runQueued(session, RecordedStatement.ofLines(lines), SOON, sink);
             assertThat(sink.lines).isNotEmpty().allMatch(line -> line.startsWith("failed -13 "));
             assertThat(run("SELECT count(*) FROM t")).contains("row [0]");
         }

@@ -228,8 +228,9 @@ class SessionTransactionsTests {
     @Test
     void aCommitWhoseKeyIsNoneLeavesTheTransactionOpen() {
         write(Leader.WELL);
-        session.commitOnce("k".repeat(300));
+        session.useKey("k".repeat(300));
         assertThatThrownBy(() -> run("COMMIT", LONG)).isInstanceOf(ReplicaException.Rejected.class);
+        session.useKey(null);
         assertThat(run("COMMIT", LONG)).isEqualTo("columns []\nend");
         assertThat(rows()).isEqualTo("[[1]]");
     }

@@ -166,11 +166,11 @@ class SettingPlacesTests {
                     database.run(session, statement, ReadOptions.DEFAULT, answers);
                 }
             }
-            case LINES -> database.runLines(session, parsed, ReadOptions.DEFAULT, answers);
+            case LINES -> database.runQueued(session, RecordedStatement.ofLines(parsed), ReadOptions.DEFAULT, answers);
             case ONE_LINE -> {
                 List<ParsedStatement> line =
                         parsed.stream().flatMap(List::stream).toList();
-                database.runLines(session, List.of(line), ReadOptions.DEFAULT, answers);
+                database.runQueued(session, RecordedStatement.ofLines(List.of(line)), ReadOptions.DEFAULT, answers);
             }
             case REQUEST, ATOMIC_REQUEST -> {
                 WriteOptions options = new WriteOptions(way == Way.ATOMIC_REQUEST, Duration.ofSeconds(10));

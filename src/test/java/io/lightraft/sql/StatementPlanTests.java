@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.QueuedStatement.Dependency;
 import io.lightraft.sql.StatementPlan.Situation;
 import io.lightraft.sql.StatementPlan.Step;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.file.ClusterLimits;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -53,6 +55,10 @@ class StatementPlanTests {
                                 .map(StatementPlanTests::sql)
                                 .toList()))))
                 .toList();
+    }
+
+    private static List<QueuedStatement> queue(String words) {
+        return RecordedStatement.ofLines(lines(words));
     }
 
     /** A session in which every statement succeeds. */
@@ -137,8 +143,35 @@ class StatementPlanTests {
                     savepoint insert setting insert ; alone 1, transaction 1, alone 1, transaction 1
                     """)
     void whatComesToASession(String statements, String steps) throws IOException {
-        StatementPlan plan = StatementPlan.ofSession(lines(statements));
+        StatementPlan plan = StatementPlan.ofQueue(queue(statements), ClusterLimits.DEFAULT);
         assertThat(steps(plan, new Success())).isEqualTo(steps);
+    }
+
+    @Test
+    void aPlanEndsBeforeAStatementThatWaitsForAnAnswer() throws IOException {
+        List<QueuedStatement> queue = queue("BEGIN insert insert");
+        queue.add(new RecordedStatement("COMMIT", Dependency.ANSWER));
+        assertThat(steps(StatementPlan.ofQueue(queue, ClusterLimits.DEFAULT), new Success()))
+                .isEqualTo("alone 1, transaction 2*");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+                    insert                     ; insert
+                    BEGIN insert COMMIT        ; insert
+                    BEGIN insert select COMMIT ; insert select
+                    """)
+    void whatTheKeyOfASessionStandsFor(String statements, String write) {
+        StatementPlan plan = StatementPlan.ofQueue(queue(statements), ClusterLimits.DEFAULT);
+        assertThat(plan.oneWrite().given())
+                .isEqualTo(queue(write).stream().map(QueuedStatement::given).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"insert insert", "BEGIN COMMIT", "BEGIN insert ROLLBACK", "BEGIN insert COMMIT insert"})
+    void whatIsNotOneWriteCannotHaveTheKeyOfASession(String statements) {
+        StatementPlan plan = StatementPlan.ofQueue(queue(statements), ClusterLimits.DEFAULT);
+        assertThatThrownBy(plan::oneWrite).isInstanceOf(ReplicaException.Rejected.class);
     }
 
     @ParameterizedTest

@@ -69,7 +69,7 @@ class TableDropsTests {
     private List<String> runLine(String... statements) throws IOException {
         RecordingSink sink = new RecordingSink();
         List<ParsedStatement> line = ParsedStatement.parse(Statement.of(String.join(";", statements)));
-        node.database.runLines(session, List.of(line), ReadOptions.DEFAULT, sink);
+        node.database.runQueued(session, RecordedStatement.ofLines(List.of(line)), ReadOptions.DEFAULT, sink);
         return sink.lines;
     }
 

@@ -71,7 +71,8 @@ public final class ClientStream {
      */
     public void run(Batch batch, ReadOptions reading, @Nullable String key, StepSink sink) throws IOException {
         options = new RequestOptions(reading, true);
-        new BatchRun(this, key == null ? null : new IdempotencyHeader(key), batch, sink).runSteps();
+        session.useKey(key);
+        new BatchRun(this, batch, sink).runSteps();
     }
 
     /** Describes a statement's parameters and columns, without running it. Failures are thrown; see {@link #error}. */

@@ -14,13 +14,8 @@ final class CursorReply implements ReplyWriter, StepSink {
     private final @Nullable String nextBaton;
     private final JsonGenerator json;
 
-    CursorReply(
-            HranaRequestBody body,
-            ClientStream stream,
-            @Nullable IdempotencyHeader key,
-            @Nullable String nextBaton,
-            JsonGenerator json) {
-        batch = new BatchRun(stream, key, body.batch(), this);
+    CursorReply(HranaRequestBody body, ClientStream stream, @Nullable String nextBaton, JsonGenerator json) {
+        batch = new BatchRun(stream, body.batch(), this);
         this.nextBaton = nextBaton;
         this.json = json;
     }

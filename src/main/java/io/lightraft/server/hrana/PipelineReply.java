@@ -15,7 +15,6 @@ import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.api.Description;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.SqlFailure;
-import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Statement;
 import java.io.IOException;
@@ -30,19 +29,12 @@ final class PipelineReply implements ReplyWriter {
 
     private final List<StreamRequest> requests;
     private final ClientStream stream;
-    private final @Nullable IdempotencyHeader key;
     private final @Nullable String nextBaton;
     private final JsonGenerator json;
 
-    PipelineReply(
-            HranaRequestBody body,
-            ClientStream stream,
-            @Nullable IdempotencyHeader key,
-            @Nullable String nextBaton,
-            JsonGenerator json) {
+    PipelineReply(HranaRequestBody body, ClientStream stream, @Nullable String nextBaton, JsonGenerator json) {
         requests = body.requests();
         this.stream = stream;
-        this.key = key;
         this.nextBaton = nextBaton;
         this.json = json;
     }
@@ -67,10 +59,10 @@ final class PipelineReply implements ReplyWriter {
 
     private void answer(StreamRequest request) throws IOException {
         if (request instanceof Execute execute) {
-            new BatchRun(stream, key, Batch.of(execute.stmt()), new ResultBuffer(new ExecuteWriter(json))).runSteps();
+            new BatchRun(stream, Batch.of(execute.stmt()), new ResultBuffer(new ExecuteWriter(json))).runSteps();
         } else if (request instanceof RunBatch run) {
             BatchWriter results = new BatchWriter(json);
-            new BatchRun(stream, key, run.batch(), new ResultBuffer(results)).runSteps();
+            new BatchRun(stream, run.batch(), new ResultBuffer(results)).runSteps();
             results.finish(run.batch().steps().size());
         } else {
             runWithoutRows(request);
@@ -113,15 +105,9 @@ final class PipelineReply implements ReplyWriter {
     }
 
     private void runSequence(String sql) throws IOException {
-        Statement all = Statement.of(sql);
         List<SqlFailure> failures = new ArrayList<>();
         ResultSink onlyFailures = (code, message) -> failures.add(new SqlFailure(code, message));
-        if (key == null) {
-            stream.engine.run(stream.session, all, stream.options.reading(), onlyFailures);
-        } else {
-            WriteOptions options = stream.options.writing(false, key.take());
-            stream.engine.execute(stream.session, List.of(all), options, onlyFailures);
-        }
+        stream.engine.run(stream.session, Statement.of(sql), stream.options.reading(), onlyFailures);
         if (!failures.isEmpty()) {
             throw failures.get(0);
         }

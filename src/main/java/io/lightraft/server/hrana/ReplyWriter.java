@@ -16,12 +16,7 @@ interface ReplyWriter {
          *
          * @param nextBaton the baton for the stream's next request; null if the client should consider it closed
          */
-        ReplyWriter to(
-                HranaRequestBody body,
-                ClientStream stream,
-                @Nullable IdempotencyHeader key,
-                @Nullable String nextBaton,
-                JsonGenerator json);
+        ReplyWriter to(HranaRequestBody body, ClientStream stream, @Nullable String nextBaton, JsonGenerator json);
     }
 
     /** Runs the request, and writes all of the reply but its end. */

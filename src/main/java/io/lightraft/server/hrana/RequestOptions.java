@@ -4,7 +4,6 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.DurationText;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.api.WriteOptions;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Locale;
@@ -20,6 +19,7 @@ record RequestOptions(ReadOptions reading, boolean driver) {
 
     static final RequestOptions NONE = new RequestOptions(ReadOptions.DEFAULT, false);
     static final String CLIENT_HEADER = "Lightraft-Client";
+    static final String KEY_HEADER = "Idempotency-Key";
 
     /**
      * Reads the options of a request.
@@ -61,10 +61,6 @@ record RequestOptions(ReadOptions reading, boolean driver) {
         } catch (IllegalStateException e) {
             throw new HranaException("invalid URL escape: write % itself as %25. Nothing was done.", "ARGS_INVALID");
         }
-    }
-
-    WriteOptions writing(boolean atomic, String key) {
-        return new WriteOptions(atomic, reading.timeout(), reading.endsWork(), key);
     }
 
     HranaError error(RuntimeException failure) {

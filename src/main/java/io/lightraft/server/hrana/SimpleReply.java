@@ -27,12 +27,7 @@ final class SimpleReply implements ReplyWriter, StepSink {
     private boolean shown;
 
     /** @throws HranaException for a statement that begins or ends a transaction */
-    SimpleReply(
-            HranaRequestBody body,
-            ClientStream stream,
-            @Nullable IdempotencyHeader key,
-            @Nullable String nextBaton,
-            JsonGenerator json) {
+    SimpleReply(HranaRequestBody body, ClientStream stream, @Nullable String nextBaton, JsonGenerator json) {
         this.json = json;
         statements = body.statements().size();
         List<Step> steps = new ArrayList<>(List.of(new Step(null, new SimpleStatement("BEGIN", null).stmt())));
@@ -45,7 +40,7 @@ final class SimpleReply implements ReplyWriter, StepSink {
             steps.add(new Step(new Condition.Ok(steps.size() - 1), statement.stmt()));
         }
         steps.add(new Step(new Condition.Ok(statements), new SimpleStatement("COMMIT", null).stmt()));
-        batch = new BatchRun(stream, key, new Batch(steps), new ResultBuffer(this));
+        batch = new BatchRun(stream, new Batch(steps), new ResultBuffer(this));
     }
 
     @Override

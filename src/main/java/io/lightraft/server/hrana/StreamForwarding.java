@@ -60,7 +60,7 @@ final class StreamForwarding {
                 .header("X-Forwarded-Proto", seen.getScheme())
                 .header("X-Forwarded-Host", seen.getRawAuthority())
                 .POST(BodyPublishers.ofByteArray(body));
-        for (String name : List.of(IdempotencyHeader.NAME, RequestOptions.CLIENT_HEADER)) {
+        for (String name : List.of(RequestOptions.KEY_HEADER, RequestOptions.CLIENT_HEADER)) {
             String value = request.getHeader(name);
             if (value != null) {
                 forwarded.header(name, value);

@@ -137,6 +137,7 @@ final class StreamHandler implements HttpRequestHandler {
         User user = User.of(request);
         User.applyTo(stream.session, request);
         stream.session.forbidWrites(user != null && !user.mayWrite());
+        stream.session.useKey(request.getHeader(RequestOptions.KEY_HEADER));
         boolean closes = !keepsStreams || body.closes() || stream.isOver();
         String nextBaton = streams.newBaton();
         boolean kept = false;
@@ -146,7 +147,7 @@ final class StreamHandler implements HttpRequestHandler {
             response.setContentType(contentType);
             OutputStream out = response.getOutputStream();
             JsonGenerator json = Json.generator(out);
-            ReplyWriter reply = kind.to(body, stream, IdempotencyHeader.of(request), closes ? null : nextBaton, json);
+            ReplyWriter reply = kind.to(body, stream, closes ? null : nextBaton, json);
             reply.writeResults();
             answered.run(); // before another request can use the stream
             if (stream.session.isInTransaction()

@@ -5,8 +5,8 @@
  *
  * <ul>
  * <li><b>A batch has many steps, but is usually one write.</b> Clients send a transaction as BEGIN, statements that
- *     each depend on the success of the one before, and COMMIT. Steps that are chained like this go to the engine
- *     together, which runs them as one log entry, or on one snapshot.
+ *     each depend on the success of the one before, and COMMIT. The engine runs steps that are chained like this
+ *     as one log entry, or on one snapshot.
  * <li><b>"Not done" and "unknown" are never mixed up.</b> {@code SQLITE_BUSY} means that nothing was done, so programs
  *     can retry; {@code OUTCOME_UNKNOWN} means that they have to check first.
  * <li><b>A stream costs nothing while it has no transaction</b>, so it may stay idle for an hour. Pooled connections

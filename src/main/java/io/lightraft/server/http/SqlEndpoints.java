@@ -129,10 +129,8 @@ final class SqlEndpoints {
         } catch (KeyReusedException e) {
             throw new HttpError(UNPROCESSABLE, Replies.message(e));
         } catch (ReplicaException e) {
-            if (!(e instanceof ReplicaException.OutcomeUnknown)) {
+            if (key != null || !(e instanceof ReplicaException.OutcomeUnknown)) {
                 throw e;
-            } else if (key != null) {
-                throw ReplicaException.OutcomeUnknown.withKey();
             }
             error = Replies.message(e);
         } catch (RuntimeException | OutOfMemoryError e) { // for example from a long result, after the commit

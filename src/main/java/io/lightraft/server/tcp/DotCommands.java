@@ -1,6 +1,5 @@
 package io.lightraft.server.tcp;
 
-import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.DurationText;
 import io.lightraft.server.tcp.table.TableWriter;
@@ -265,8 +264,6 @@ final class DotCommands {
             }
         } catch (KeyReusedException e) {
             table.error(String.valueOf(e.getMessage()));
-        } catch (ReplicaException.OutcomeUnknown e) {
-            throw ReplicaException.OutcomeUnknown.withKey();
         }
     }
 

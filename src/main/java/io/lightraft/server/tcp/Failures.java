@@ -177,7 +177,11 @@ final class Failures {
     }
 
     boolean mayRun(TypedStatement typed) {
-        return !transactionLost && (!holdsWrites() || !isWrite(typed));
+        TransactionControl control = typed.parsed().control();
+        if (transactionLost) {
+            return control.ends() || control.isBegin();
+        }
+        return !control.isNone() || !holdsWrites() || !isWrite(typed);
     }
 
     /** Counts a statement that may not run, and returns the message for it; null once there have been too many. */

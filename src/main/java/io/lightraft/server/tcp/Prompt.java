@@ -30,20 +30,17 @@ final class Prompt {
     }
 
     void write(char lineEnd) throws IOException {
-        write(lineEnd, session.isInTransaction());
-    }
-
-    /** Writes a prompt for each line that ended after this statement. */
-    void writeAfter(TypedStatement typed, boolean inTransaction) throws IOException {
-        for (int i = 0; i < typed.lineEnds().length(); i++) {
-            write(typed.lineEnds().charAt(i), inTransaction);
-        }
-    }
-
-    private void write(char lineEnd, boolean inTransaction) throws IOException {
+        boolean inTransaction = session.isInTransaction();
         out.write(failures.notice(inTransaction));
         out.write("lightraft");
         out.write(lineEnd);
         out.write(failures.mustRollBack() ? "!# " : inTransaction ? "*# " : "# ");
+    }
+
+    /** Writes a prompt for each line that ended after this statement. */
+    void writeAfter(TypedStatement typed) throws IOException {
+        for (int i = 0; i < typed.lineEnds().length(); i++) {
+            write(typed.lineEnds().charAt(i));
+        }
     }
 }

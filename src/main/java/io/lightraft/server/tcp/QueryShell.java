@@ -5,8 +5,10 @@ import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.tcp.table.Ansi;
 import io.lightraft.server.tcp.table.TableWriter;
 import io.lightraft.sql.ParsedStatement;
+import io.lightraft.sql.QueuedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
+import io.lightraft.sql.StatementQueue;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.SqlErrors;
@@ -15,7 +17,6 @@ import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.io.Writer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -32,15 +33,6 @@ final class QueryShell implements StatementReader.Receiver {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueryShell.class);
 
-    /** How many statements are held back to run together; the engine decides which of them are one entry of the log. */
-    private static final int MAX_PENDING = 500;
-
-    private static final int MAX_PENDING_CHARS = 1 << 20;
-
-    private interface Request {
-        void send() throws IOException;
-    }
-
     private final SqlEngine engine;
     private final Session session;
     private final SessionLogin login;
@@ -51,10 +43,13 @@ final class QueryShell implements StatementReader.Receiver {
     private final Prompt prompt;
     private final ParameterCommands parameters;
     private final DotCommands dotCommands;
-    /** Statements that have arrived and have not run yet. */
-    private final List<TypedStatement> pending = new ArrayList<>();
+    private final StatementQueue queue;
+    /** The statement that was queued last. */
+    private @Nullable TypedStatement last;
+    /** Whether a transaction was open before the statements that are running. */
+    private boolean wasInTransaction;
 
-    private int pendingChars;
+    private long startNanos;
 
     QueryShell(
             SqlEngine engine,
@@ -70,6 +65,7 @@ final class QueryShell implements StatementReader.Receiver {
         this.out = out;
         this.stopping = stopping;
         this.settings = new ShellSettings(Duration.ofMillis(options.statementTimeoutMillis()));
+        this.queue = new StatementQueue(engine, session, settings::readOptions);
         this.prompt = new Prompt(session, failures, out);
         this.parameters = new ParameterCommands(engine, session, settings, out);
         this.dotCommands = new DotCommands(engine, session, login, status, settings, failures, parameters, out);
@@ -81,17 +77,11 @@ final class QueryShell implements StatementReader.Receiver {
             return;
         }
         TypedStatement typed = TypedStatement.of(parameters.bind(Statement.of(sql)), line);
+        boolean beginsLine = last == null || last.endsLine();
+        last = typed;
+        queue.add(new QueuedInput(typed, beginsLine));
         if (!typed.parsed().control().isNone()) {
-            runPending();
-            if (!isOver()) {
-                runControl(typed);
-            }
-            return;
-        }
-        pending.add(typed);
-        pendingChars += sql.length();
-        if (pending.size() == MAX_PENDING || pendingChars > MAX_PENDING_CHARS) {
-            runPending();
+            runPending(); // a COMMIT that waits would keep the write lock
         }
     }
 
@@ -106,113 +96,30 @@ final class QueryShell implements StatementReader.Receiver {
 
     /** Runs the pending statements. Call this before waiting for input; until then more statements may join them. */
     void runPending() throws IOException {
-        int next = 0;
-        while (next < pending.size() && !isOver()) {
-            if (failures.mayRun(pending.get(next))) {
-                boolean alone = settings.timer || failures.holdsWrites();
-                next += runTogether(pending.subList(next, alone ? next + 1 : pending.size()));
-            } else {
-                skip(pending.get(next++));
-            }
-        }
-        pending.clear();
-        pendingChars = 0;
+        queue.flush();
+        last = null;
     }
 
-    /** Runs a transaction control statement, such as BEGIN, COMMIT or SAVEPOINT. */
-    private void runControl(TypedStatement typed) throws IOException {
-        TransactionControl control = typed.parsed().control();
-        boolean ends = control.ends();
-        if (failures.lostTransaction() && !ends && !control.isBegin()) {
-            skip(typed);
-            return;
-        }
-        String reason = failures.commits(control) ? failures.whyNotCommitted() : null;
-        if (reason != null) {
-            engine.close(session);
-            new TableWriter(out, typed.line()).error(reason);
-        } else if (failures.lostTransaction() && ends) {
-            failures.succeeded(control);
-            out.write("OK\n");
-        } else {
-            runTogether(List.of(typed));
-        }
-        if (!session.isInTransaction()) {
-            if (control.isBegin()) {
-                failures.transactionLost();
-            } else {
-                failures.transactionEnded();
-            }
-        }
-    }
-
-    /**
-     * Runs statements together, and returns how many were answered. Those after a failure may be left unanswered, as
-     * they may not be meant to run.
-     */
-    private int runTogether(List<TypedStatement> typed) throws IOException {
-        out.flush(); // these may take long
-        AnswerPrinter answers = new AnswerPrinter(typed);
-        answer(() -> engine.runLines(session, lines(typed), settings.readOptions(), answers), answers);
-        if (typed.get(0).parsed().control().isNone() && answers.inTransaction && !session.isInTransaction()) {
-            failures.transactionLost();
-        }
-        answered(typed.get(answers.count - 1));
-        return answers.count;
-    }
-
-    /** Groups statements by lines. A line ends at its first failure; with {@code .bail on} all of them do. */
-    private List<List<ParsedStatement>> lines(List<TypedStatement> typed) {
-        List<List<ParsedStatement>> lines = new ArrayList<>();
-        boolean begins = true;
-        for (TypedStatement each : typed) {
-            if (begins) {
-                lines.add(new ArrayList<>());
-            }
-            lines.get(lines.size() - 1).add(each.parsed());
-            begins = each.endsLine() && failures.bail() != Failures.Bail.ON;
-        }
-        return lines;
-    }
-
-    private void skip(TypedStatement typed) throws IOException {
-        String told = failures.notRun(typed, session.isInTransaction());
-        if (told != null) {
-            new TableWriter(out, typed.line()).error(told);
-        }
-        answered(typed);
-    }
-
-    private void answered(TypedStatement typed) throws IOException {
-        prompt.writeAfter(typed, session.isInTransaction());
-        if (typed.endsLine()) {
-            failures.lineEnded();
-        }
-    }
-
-    /** Runs a request, and reports any failure to the sink as its answer. */
-    private void answer(Request request, ResultSink sink) throws IOException {
-        boolean timed = settings.timer;
-        long startNanos = System.nanoTime();
-        try {
-            request.send();
-        } catch (ReplicaException.OutcomeUnknown e) {
-            sink.failed(SqlErrors.OUTCOME_UNKNOWN, String.valueOf(e.getMessage()));
-        } catch (ReplicaException e) {
-            sink.failed(SqlErrors.NOT_DONE, String.valueOf(e.getMessage()));
-        } catch (RuntimeException e) {
-            LOG.error("A statement failed in a way that is not the statement's fault", e);
-            sink.failed(SqlErrors.OUTCOME_UNKNOWN, "internal error (" + e + "). The node's log says more.");
-        } catch (OutOfMemoryError e) {
+    /** Prints what was thrown in the place of an answer. */
+    private static void report(Throwable thrown, ResultSink sink) throws IOException {
+        if (thrown instanceof ReplicaException) {
+            sink.failed(
+                    thrown instanceof ReplicaException.OutcomeUnknown ? SqlErrors.OUTCOME_UNKNOWN : SqlErrors.NOT_DONE,
+                    String.valueOf(thrown.getMessage()));
+        } else if (thrown instanceof OutOfMemoryError) {
             // Usually caused by a few huge values, which are free again now. Neither session nor node has to end.
-            LOG.error("A statement needed more memory than there is: {}", e.getMessage());
+            LOG.error("A statement needed more memory than there is: {}", thrown.getMessage());
             sink.failed(
                     SqlErrors.OUTCOME_UNKNOWN,
                     "the result needs more memory than this node has now. Ask for less of it at once.");
+        } else {
+            LOG.error("A statement failed in a way that is not the statement's fault", thrown);
+            sink.failed(SqlErrors.OUTCOME_UNKNOWN, "internal error (" + thrown + "). The node's log says more.");
         }
-        if (timed) {
-            out.write(String.format(Locale.ROOT, "Time: %.3f ms\n", (System.nanoTime() - startNanos) / 1e6));
-        }
+    }
+
+    private void printTime() throws IOException {
+        out.write(String.format(Locale.ROOT, "Time: %.3f ms\n", (System.nanoTime() - startNanos) / 1e6));
     }
 
     @Override
@@ -222,7 +129,16 @@ final class QueryShell implements StatementReader.Receiver {
             return;
         }
         TableWriter table = new TableWriter(out, line);
-        answer(() -> dotCommands.dispatch(command, table), table);
+        boolean timed = settings.timer;
+        startNanos = System.nanoTime();
+        try {
+            dotCommands.dispatch(command, table);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            report(e, table);
+        }
+        if (timed) {
+            printTime();
+        }
         if (table.hasFailed()) {
             failures.failed(TypedStatement.of(Statement.of(command), line), table.code(), "", false);
         }
@@ -241,13 +157,13 @@ final class QueryShell implements StatementReader.Receiver {
     @Override
     public void lineEnded(boolean withinStatement) throws IOException {
         char lineEnd = withinStatement ? Prompt.WITHIN_STATEMENT : Prompt.BETWEEN_STATEMENTS;
-        if (pending.isEmpty() && !isOver()) {
+        if (last != null && !queue.isEmpty()) {
+            last.lineEnds().append(lineEnd);
+        } else if (!isOver()) {
             if (!withinStatement) {
                 failures.lineEnded();
             }
             prompt.write(lineEnd);
-        } else if (!pending.isEmpty()) {
-            pending.get(pending.size() - 1).lineEnds().append(lineEnd);
         }
     }
 
@@ -273,60 +189,80 @@ final class QueryShell implements StatementReader.Receiver {
         }
     }
 
-    /**
-     * Prints the answers to statements that run together, with prompts in between, as if they were typed one by one.
-     */
-    private final class AnswerPrinter implements ResultSink {
+    /** A typed statement, which prints its answer and the prompts after it, as if it had come alone. */
+    private final class QueuedInput implements QueuedStatement {
 
-        private final List<TypedStatement> typed;
-        /** Whether a transaction was open before these statements. */
-        private final boolean inTransaction = session.isInTransaction();
-
-        private @Nullable TableWriter open;
+        private final TypedStatement typed;
+        private final boolean beginsLine;
+        private final TransactionControl control;
+        private final TableWriter table;
         private boolean hasRows;
-        private int count;
 
-        AnswerPrinter(List<TypedStatement> typed) {
+        QueuedInput(TypedStatement typed, boolean beginsLine) {
             this.typed = typed;
-        }
-
-        private TableWriter table() throws IOException {
-            TableWriter table = open;
-            if (table == null) {
-                if (count > 0) {
-                    prompt.writeAfter(typed.get(count - 1), inTransaction);
-                }
-                table = new TableWriter(out, typed.get(count).line());
-                open = table;
-            }
-            return table;
-        }
-
-        private void succeeded() {
-            open = null;
-            TransactionControl control = typed.get(count).parsed().control();
-            if (!control.isNone()) {
-                failures.succeeded(control);
-            } else if (inTransaction) {
-                failures.succeeded(typed.get(count));
-            }
-            count++;
+            this.beginsLine = beginsLine;
+            control = typed.parsed().control();
+            table = new TableWriter(out, typed.line());
         }
 
         @Override
-        public void columns(List<Column> columns) throws IOException {
+        public ParsedStatement parsed() {
+            return typed.parsed();
+        }
+
+        /** A failure ends its line; with {@code .bail on} it ends all of them. */
+        @Override
+        public Dependency dependency() {
+            if (settings.timer || failures.holdsWrites() || !control.isNone() || isOver()) {
+                return Dependency.ANSWER;
+            }
+            return beginsLine && failures.bail() != Failures.Bail.ON ? Dependency.NONE : Dependency.SUCCESS;
+        }
+
+        @Override
+        public boolean takeTurn() throws IOException {
+            if (isOver()) {
+                return false;
+            }
+            if (!failures.mayRun(typed)) {
+                String notice = failures.notRun(typed, session.isInTransaction());
+                if (notice != null) {
+                    table.error(notice);
+                }
+                printPrompts();
+                return false;
+            }
+            String whyNotCommitted = failures.commits(control) ? failures.whyNotCommitted() : null;
+            if (whyNotCommitted != null) {
+                engine.close(session);
+                table.error(whyNotCommitted);
+            } else if (failures.lostTransaction() && control.ends()) {
+                failures.succeeded(control);
+                out.write("OK\n");
+            } else {
+                out.flush(); // it may take long
+                wasInTransaction = session.isInTransaction();
+                startNanos = System.nanoTime();
+                return true;
+            }
+            followTransaction();
+            return false;
+        }
+
+        @Override
+        public void columns(List<Column> columns) {
             hasRows = !columns.isEmpty();
-            table().columns(columns);
+            table.columns(columns);
         }
 
         @Override
         public void row(@Nullable Object[] values) throws IOException {
-            table().row(values);
+            table.row(values);
         }
 
         @Override
         public void endOfRows() throws IOException {
-            table().endOfRows();
+            table.endOfRows();
             succeeded();
             if (hasRows) {
                 out.flush(); // the next statement may take long
@@ -335,20 +271,59 @@ final class QueryShell implements StatementReader.Receiver {
 
         @Override
         public void changed(long rowsAffected, long lastInsertRowid) throws IOException {
-            table().changed(rowsAffected, lastInsertRowid);
+            table.changed(rowsAffected, lastInsertRowid);
             succeeded();
+        }
+
+        private void succeeded() throws IOException {
+            if (!control.isNone()) {
+                failures.succeeded(control);
+            } else if (wasInTransaction) {
+                failures.succeeded(typed);
+            }
+            answered();
         }
 
         @Override
         public void failed(int code, String message) throws IOException {
-            table().failed(code, message);
-            TransactionControl control = typed.get(count).parsed().control();
+            table.failed(code, message);
             // A BEGIN or COMMIT that fails leaves no transaction whose COMMIT could be held up.
             boolean spoils =
-                    control.isNone() || control.isSavepoint() ? inTransaction : !inTransaction && control.opens();
-            failures.failed(typed.get(count), code, message, spoils);
-            open = null;
-            count++;
+                    control.isNone() || control.isSavepoint() ? wasInTransaction : !wasInTransaction && control.opens();
+            failures.failed(typed, code, message, spoils);
+            answered();
+        }
+
+        @Override
+        public boolean report(Throwable thrown) throws IOException {
+            QueryShell.report(thrown, this);
+            return true;
+        }
+
+        private void answered() throws IOException {
+            if (settings.timer) {
+                printTime();
+            }
+            followTransaction();
+            printPrompts();
+        }
+
+        private void followTransaction() {
+            if (session.isInTransaction()) {
+                return;
+            }
+            if (control.isNone() ? wasInTransaction : control.isBegin()) {
+                failures.transactionLost();
+            } else if (!control.isNone()) {
+                failures.transactionEnded();
+            }
+        }
+
+        private void printPrompts() throws IOException {
+            prompt.writeAfter(typed);
+            if (typed.endsLine()) {
+                failures.lineEnded();
+            }
         }
     }
 }

@@ -2,7 +2,7 @@
  * The port for people with nc: SQL in, tables out.
  *
  * <pre>
- *   QueryListener ─► QuerySession ─► StatementReader ─► QueryShell ─┬─► the engine
+ *   QueryListener ─► QuerySession ─► StatementReader ─► QueryShell ─┬─► sql.StatementQueue
  *                    a connection    splits the input               └─► DotCommands
  *                                                        answers ─► table.TableWriter
  * </pre>

@@ -52,13 +52,12 @@ class ListenerLifecycleTests extends ListenerTestSupport {
     }
 
     @Test
-    void stoppingLetsARunningStatementFinishAndStartsNoneThatCameLater() throws IOException {
+    void stoppingLetsARunningStatementFinishAndStartsNoOther() throws IOException {
         holdWrites();
         QueryListener listener = listen();
         try (NcClient client = NcClient.connect(listener.port())) {
-            client.send("CREATE TABLE t (a);\n");
+            client.send("CREATE TABLE t (a); SELECT 2 AS a;\nSELECT 3 AS a;\n");
             await().until(() -> started.getCount() == 0);
-            client.send("SELECT 2 AS a;\nSELECT 3 AS a;\n");
             CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(listener));
             int port = listener.port();
             await().untilAsserted(
@@ -66,8 +65,7 @@ class ListenerLifecycleTests extends ListenerTestSupport {
             assertThat(stopped).isNotDone();
             finish.complete(null);
             assertThat(client.readToEnd())
-                    .isEqualTo("0 rows affected\n" + NcClient.PROMPT + "\n"
-                            + error("this node is shutting down. Connect to another one."));
+                    .isEqualTo("0 rows affected\n\n" + error("this node is shutting down. Connect to another one."));
             await().until(stopped::isDone);
         }
     }

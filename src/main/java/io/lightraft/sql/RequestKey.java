@@ -1,0 +1,39 @@
+package io.lightraft.sql;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.api.WriteOptions;
+
+/**
+ * The idempotency key of a session's current request. It belongs to the request's first write or COMMIT, which is done
+ * once however often it is sent. Any further one is refused, as it would be done again. Confined to the request.
+ */
+final class RequestKey {
+
+    private final String text;
+    private boolean taken;
+
+    RequestKey(String text) {
+        this.text = text;
+    }
+
+    /** Takes the key for a COMMIT. */
+    String take() {
+        if (taken) {
+            throw notOneWrite();
+        }
+        taken = true;
+        return text;
+    }
+
+    /** Takes the key for a write outside of a transaction. */
+    WriteOptions take(boolean atomic, ReadOptions options) {
+        return new WriteOptions(atomic, options.timeout(), options.endsWork(), take());
+    }
+
+    static ReplicaException.Rejected notOneWrite() {
+        return new ReplicaException.Rejected(
+                "with an Idempotency-Key, a request has to be one write: a statement, or a batch that is a transaction."
+                        + " This statement was not run; send it without the key, or by itself.");
+    }
+}
