@@ -54,8 +54,14 @@ final class StreamForwarding {
         if (request.getHeader(FORWARDED) != null) {
             throw ClientStreams.expired(); // the nodes don't agree on who is who
         }
-        URI seen = StreamUrl.ofServer(request).build().toUri();
-        HttpRequest.Builder forwarded = client.toSamePath(address(node), request)
+        URI seen = URI.create(StreamUrl.ofServer(request).toUriString());
+        HttpRequest.Builder forwarded;
+        try {
+            forwarded = client.toSamePath(address(node), request);
+        } catch (IOException e) {
+            throw failure(node, e);
+        }
+        forwarded
                 .header(FORWARDED, "1")
                 .header("X-Forwarded-Proto", seen.getScheme())
                 .header("X-Forwarded-Host", seen.getRawAuthority())

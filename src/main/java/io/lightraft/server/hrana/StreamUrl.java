@@ -35,8 +35,10 @@ final class StreamUrl {
     /** This server's URL without a path, as the client sees it, from behind a proxy too. */
     static UriComponentsBuilder ofServer(HttpServletRequest request) {
         ServletServerHttpRequest seen = new ServletServerHttpRequest(request);
-        return ForwardedHeaderUtils.adaptFromForwardedHeaders(seen.getURI(), seen.getHeaders())
-                .replacePath(null)
-                .replaceQuery(null);
+        UriComponentsBuilder url = ForwardedHeaderUtils.adaptFromForwardedHeaders(seen.getURI(), seen.getHeaders());
+        if (url.build().getHost() == null) { // URI finds no host in a name with underscores
+            url.host(request.getServerName()).port(request.getServerPort());
+        }
+        return url.replacePath(null).replaceQuery(null);
     }
 }

@@ -45,6 +45,9 @@ class StreamForwardingTests {
     /** Whether node 1 hangs up after a few bytes instead of going silent. */
     private volatile boolean breaksEarly;
 
+    /** The name under which the client knows node 0. */
+    private String host = "localhost";
+
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
         node = new SingleNode(directory, 1);
@@ -62,7 +65,7 @@ class StreamForwardingTests {
                 "127.0.0.1",
                 0,
                 NodeId.of(0),
-                new BrowserGuard(List.of(), List.of(), status),
+                new BrowserGuard(List.of(), List.of("db_1"), status),
                 new Login(TestUsers.of(null)),
                 clients,
                 hrana.routes(),
@@ -124,7 +127,7 @@ class StreamForwardingTests {
         client.setSoTimeout(20_000);
         String body = "{\"baton\":\"1.x\",\"batch\":{\"steps\":[]}}";
         client.getOutputStream()
-                .write(("POST /v3/cursor" + query + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "Content-Length: "
+                .write(("POST /v3/cursor" + query + " HTTP/1.1\r\nHost: " + host + "\r\n" + headers + "Content-Length: "
                                 + body.length() + "\r\n\r\n" + body)
                         .getBytes(UTF_8));
         return client;
@@ -164,5 +167,20 @@ class StreamForwardingTests {
                     .contains("base_url")
                     .doesNotContain("xxxxx");
         }
+    }
+
+    @Test
+    void aRequestToAHostWhoseNameHasUnderscoresIsForwarded() throws Exception {
+        host = "db_1:4001";
+        askAndReadTheBeginning("").close();
+    }
+
+    @Test
+    void theNextUrlHasAHostWhoseNameHasUnderscores() throws Exception {
+        String body = "{\"requests\":[]}";
+        RawHttp.Reply reply = new RawHttp(listener.port())
+                .exchange("POST /v3/pipeline?baton=0.x HTTP/1.1\r\nHost: db_1:4001\r\nContent-Length: " + body.length()
+                        + "\r\n\r\n" + body);
+        assertThat(reply.body()).contains("\"base_url\":\"http://db_1:4001");
     }
 }
