@@ -59,6 +59,7 @@ final class Writes {
                 && step.statements().stream().noneMatch(statement -> statement.kind() == Kind.TEMPORARY);
         int begin = answers.next();
         int next = 0;
+        boolean ended;
         do {
             if (again) { // One failure undid all, a deferred foreign key say. But each must stand alone.
                 write(call, step.part(next, next + 1), answers);
@@ -70,7 +71,9 @@ final class Writes {
                 }
             }
             next = answers.next() - begin;
-        } while (next < results.size() && (step.mode() != Mode.UNTIL_FAILURE || !answers.lastFailed()));
+            // A failure of Lightraft's own would have ended the entry, too: what follows may rely on the missing write.
+            ended = answers.lastFailed() && (step.mode() == Mode.UNTIL_FAILURE || again && answers.hasOwnFailure());
+        } while (next < results.size() && !ended);
         call.session().transactionEnded();
     }
 

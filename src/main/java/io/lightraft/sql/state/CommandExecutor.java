@@ -174,7 +174,7 @@ public final class CommandExecutor implements AutoCloseable {
         if (result == SEQUENCE_EXHAUSTED && !rules.areAtLeast(4)) {
             throw new TransactionLost(0, SEQUENCE_EXHAUSTED); // as in SQLite before 3.55, which other nodes may have
         }
-        if (result instanceof StatementResult.Failed failed && runner.pickedRandomRowid()) {
+        if (result instanceof StatementResult.Failed failed && runner.mayHavePickedRowid()) {
             throw new TransactionLost(0, failed); // failed statements are replayed too, and this one can't be repeated
         }
         return result;

@@ -9,11 +9,13 @@ import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +85,9 @@ final class ExhaustedTables {
         boolean picks = false;
         String previous = "";
         for (Instruction step : SqliteConnections.program(writer.connection(), statement.sql())) {
-            if (step.opcode().equals("NewRowid")) {
+            if (step.opcode().equals("Init") && !previous.isEmpty()) {
+                givesValues = false; // a trigger's program begins, whose values are its own
+            } else if (step.opcode().equals("NewRowid")) {
                 picks = !(previous.equals("NotNull") && givesValues); // NotNull skips it if a rowid is given
             } else if (step.opcode().equals("Insert")) {
                 if (picks && tables.contains(step.p4())) {
@@ -98,7 +102,9 @@ final class ExhaustedTables {
 
     /** Whether there are only literals and non-null parameters after VALUES. */
     private static boolean givesValues(Statement statement) {
-        if (statement.positional().contains(null) || statement.named().containsValue(null)) {
+        if (Stream.of(statement.positional(), statement.named().values())
+                .flatMap(Collection::stream)
+                .anyMatch(value -> value == null || value.equals(Double.NaN))) { // SQLite binds NaN as NULL
             return false;
         }
         List<Token> values = SqlLexer.tokens(statement.sql()).stream()
@@ -106,7 +112,19 @@ final class ExhaustedTables {
                 .skip(1)
                 .takeWhile(token -> !token.isWord("ON") && !token.isWord("RETURNING"))
                 .toList();
-        return !values.isEmpty() && values.stream().noneMatch(Token::isName);
+        for (int i = 1; i < values.size(); i++) {
+            boolean beginsValue =
+                    values.get(i - 1).isOther('(') || values.get(i - 1).isOther(',');
+            if (values.get(i).isName() || isArithmetic(values.get(i)) && !beginsValue) {
+                return false;
+            }
+        }
+        return !values.isEmpty();
+    }
+
+    /** Whether a token is a sign, or begins an operator that can make NULL of two literals, as in {@code 1 / 0}. */
+    private static boolean isArithmetic(Token token) {
+        return "+-*/%".indexOf(token.source().charAt(token.start())) >= 0;
     }
 
     static String probe(String table, String rowid) {

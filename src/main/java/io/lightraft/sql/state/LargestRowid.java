@@ -6,8 +6,7 @@ import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,20 +29,29 @@ final class LargestRowid {
 
     private static final Pattern DIGITS = Pattern.compile("[0-9]{1,19}");
 
-    /** Lists the virtual tables, and those that may have AUTOINCREMENT. */
+    /** Lists the virtual tables, those that may have AUTOINCREMENT, and those whose names are not ASCII. */
     private static final String SPECIAL = "SELECT '%1$s', name, rootpage = 0, sql FROM %1$s.sqlite_schema"
-            + " WHERE type = 'table' AND (rootpage = 0 OR instr(lower(sql), 'autoincrement'))";
+            + " WHERE type = 'table' AND (rootpage = 0 OR instr(lower(sql), 'autoincrement')"
+            + " OR length(name) < octet_length(name))";
 
-    private record Table(String schema, String name) {}
+    private record Table(String schema, String name) {
+
+        /** Whether the hook may mean this table. The driver garbles a name from its first emoji or the like on. */
+        boolean mayBe(Table reported) {
+            int sound = 0;
+            while (sound < name.length() && !Character.isSurrogate(name.charAt(sound))) {
+                sound++;
+            }
+            return sound == name.length()
+                    ? equals(reported)
+                    : schema.equals(reported.schema)
+                            && reported.name.length() > sound
+                            && reported.name.regionMatches(0, name, 0, sound)
+                            && reported.name.charAt(sound) > Byte.MAX_VALUE;
+        }
+    }
 
     private record Definition(boolean isVirtual, String sql) {}
-
-    /**
-     * Why a statement must be undone.
-     *
-     * @param random whether it went on with a random rowid, so that it may end differently each time it runs
-     */
-    record Complaint(String message, boolean random) {}
 
     private final WriteConnection writer;
     private final ExhaustedTables exhausted;
@@ -85,9 +93,13 @@ final class LargestRowid {
         return null;
     }
 
-    /** Ends the watch. Call this however the statement ended: a random rowid may be the reason for its failure. */
+    /**
+     * Ends the watch. Call this however the statement ended: a random rowid may be the reason for its failure.
+     *
+     * @return an error message if the statement must be undone, or else null
+     */
     @Nullable
-    Complaint after() {
+    String after() {
         Watch ended = watch;
         watch = null;
         return ended == null ? null : ended.complaint();
@@ -107,7 +119,7 @@ final class LargestRowid {
     /** Read before a statement runs, because its failure may roll back the creation of its tables. */
     private Map<Table, Definition> special() {
         if (special == null) {
-            Map<Table, Definition> found = new HashMap<>();
+            Map<Table, Definition> found = new LinkedHashMap<>();
             writer.jdbc().query(SPECIAL.formatted("main") + " UNION ALL " + SPECIAL.formatted("temp"), row -> {
                 found.put(
                         new Table(row.getString(1), row.getString(2)),
@@ -127,7 +139,6 @@ final class LargestRowid {
         /** The tables that got the largest rowid or a random one. Only the first is sure to be alike on all nodes. */
         private final Set<Table> suspects = new LinkedHashSet<>();
 
-        private final Set<Table> withRandomRowid = new HashSet<>();
         /** The numbers in the statement and its parameters, sorted; null until needed. */
         private long @Nullable [] numbers;
 
@@ -138,17 +149,25 @@ final class LargestRowid {
         }
 
         void written(boolean inserted, String schema, String name, long rowid) {
-            if (rowid != Long.MAX_VALUE && suspects.isEmpty() && exhaustedBefore.isEmpty()) {
+            if (rowid != Long.MAX_VALUE && exhaustedBefore.isEmpty()) {
                 return;
             }
-            Table table = new Table(schema, name);
+            Table reported = new Table(schema, name);
+            List<Table> meant = special.keySet().stream()
+                    .filter(table -> table.mayBe(reported))
+                    .toList();
+            for (Table table : meant.isEmpty() ? List.of(reported) : meant) {
+                written(inserted, table, rowid);
+            }
+        }
+
+        private void written(boolean inserted, Table table, long rowid) {
             if (rowid == Long.MAX_VALUE) {
-                if (!wasExhausted(table) && !name.equals(SessionCounts.ROWID_TABLE)) {
+                if (!wasExhausted(table) && !table.name.equals(SessionCounts.ROWID_TABLE)) {
                     suspects.add(table);
                 }
-            } else if (inserted && (wasExhausted(table) || suspects.contains(table)) && mayBeRandom(rowid)) {
+            } else if (inserted && wasExhausted(table) && mayBeRandom(rowid)) {
                 suspects.add(table);
-                withRandomRowid.add(table);
             }
         }
 
@@ -179,15 +198,13 @@ final class LargestRowid {
         }
 
         @Nullable
-        Complaint complaint() {
+        String complaint() {
             suspects.removeIf(this::hasAutoincrement);
             if (suspects.isEmpty()) {
                 return null;
             }
             Table first = suspects.iterator().next();
-            return new Complaint(
-                    wasExhausted(first) ? alreadyIn(nameForUsers(first)) : cantBeUsedIn(nameForUsers(first)),
-                    suspects.stream().anyMatch(withRandomRowid::contains));
+            return wasExhausted(first) ? alreadyIn(nameForUsers(first)) : cantBeUsedIn(nameForUsers(first));
         }
 
         private boolean hasAutoincrement(Table table) {

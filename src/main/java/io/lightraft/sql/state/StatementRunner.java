@@ -60,8 +60,8 @@ final class StatementRunner implements AutoCloseable {
     private long returnableBytes;
     /** Whether the current statement has started to execute. */
     private boolean ran;
-    /** Whether SQLite has picked a rowid at random since {@link #begin}. */
-    private boolean pickedRandomRowid;
+    /** Whether {@link LargestRowid} has refused a statement that had run, since {@link #begin}. */
+    private boolean mayHavePickedRowid;
 
     private boolean isTransaction;
     /** Whether a statement has changed the schema since {@link #begin}. */
@@ -87,7 +87,7 @@ final class StatementRunner implements AutoCloseable {
         isTransaction = steps == StepBudget.UNLIMITED;
         undone();
         changedSchema = false;
-        pickedRandomRowid = false;
+        mayHavePickedRowid = false;
     }
 
     /** Clears cached schema information after a rollback, which may have undone schema changes since {@link #begin}. */
@@ -145,9 +145,9 @@ final class StatementRunner implements AutoCloseable {
         return ran;
     }
 
-    /** Whether a statement since {@link #begin} was refused after SQLite had picked a rowid for it at random. */
-    boolean pickedRandomRowid() {
-        return pickedRandomRowid;
+    /** Whether a statement since {@link #begin} was refused, for which SQLite may have picked a random rowid. */
+    boolean mayHavePickedRowid() {
+        return mayHavePickedRowid;
     }
 
     /**
@@ -160,7 +160,7 @@ final class StatementRunner implements AutoCloseable {
      */
     StatementResult execute(Statement statement, SqlHead head, Moment moment, int number) throws SQLException {
         StatementResult result;
-        LargestRowid.Complaint complaint;
+        String complaint;
         try {
             result = checkAndRun(statement, head, moment, number);
         } finally {
@@ -169,8 +169,8 @@ final class StatementRunner implements AutoCloseable {
         if (complaint == null) {
             return result;
         }
-        pickedRandomRowid |= complaint.random();
-        return new StatementResult.Failed(SqlErrors.REFUSED, complaint.message());
+        mayHavePickedRowid = true;
+        return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
     }
 
     private StatementResult checkAndRun(Statement statement, SqlHead head, Moment moment, int number)

@@ -189,8 +189,11 @@ class SameOnEveryNodeTests {
     @ValueSource(
             strings = {
                 "INSERT INTO t VALUES(1 / 0)",
-                "INSERT INTO u VALUES(1)",
                 "INSERT OR IGNORE INTO odd VALUES(NULL)",
+                "INSERT OR IGNORE INTO odd VALUES(1 / 0)",
+                "INSERT OR IGNORE INTO odd VALUES(9e999 - 9e999)",
+                "INSERT INTO v VALUES(1)",
+                "INSERT INTO \"f😀\"(c) VALUES('x')",
                 "INSERT INTO f(c) VALUES('rowid')",
                 "INSERT INTO f(rowid, c) VALUES(NULL, 'x')"
             })
@@ -199,16 +202,17 @@ class SameOnEveryNodeTests {
                 "CREATE TABLE t(id INTEGER PRIMARY KEY)",
                 "CREATE TABLE odd(id INTEGER PRIMARY KEY CHECK(id % 1000 = 807))",
                 "CREATE VIRTUAL TABLE f USING fts5(c)",
-                "CREATE TABLE u(a)",
-                "CREATE TRIGGER r AFTER INSERT ON u BEGIN INSERT INTO t VALUES(nullif(new.a, 1)); END");
-        for (String table : List.of("t", "odd", "f")) {
+                "CREATE VIRTUAL TABLE \"f😀\" USING fts5(c)",
+                "CREATE TABLE v(a)",
+                "CREATE TRIGGER r AFTER INSERT ON v BEGIN INSERT OR IGNORE INTO odd VALUES(nullif(new.a, 1)); END");
+        for (String table : List.of("t", "odd", "f", "\"f😀\"")) {
             nodes.edit("INSERT INTO " + table + "(rowid) VALUES(9223372036854775807)");
         }
         assertThat(nodes.run(insert).get(0))
                 .isInstanceOfSatisfying(
                         Failed.class, failed -> assertThat(failed.message()).contains("has a row with the rowid"));
         List<Statement> withRowids = List.of(
-                Statement.of("INSERT INTO u VALUES(2)"),
+                Statement.of("INSERT INTO t VALUES(2), (-2)"),
                 new Statement("INSERT INTO f(rowid, c) VALUES(?, ?)", List.of(3L, "x"), Map.of()));
         assertThat(nodes.run(new Command.Write(withRowids, Mode.EACH, SessionValues.NONE, null)))
                 .allMatch(Changed.class::isInstance);
@@ -237,15 +241,30 @@ class SameOnEveryNodeTests {
         assertThat(nodes.run("INSERT INTO u VALUES(9223372036854775807)")).containsExactly(new Changed(1, 1));
     }
 
-    /** The other nodes would run the refused statement again, and it might end in another way there. */
+    /** The driver reports these names to the hook in the same way, and wrongly. */
     @Test
-    void aRandomRowidEndsItsTransaction() throws Exception {
+    void tablesWhoseNamesHaveEmojisAreToldApartWhereThatIsSafe() throws Exception {
+        String insert = "INSERT INTO \"t😀\" VALUES(9223372036854775807)";
+        nodes.run("CREATE TABLE \"t😀\"(id INTEGER PRIMARY KEY AUTOINCREMENT)");
+        assertThat(nodes.run(insert).get(0)).isInstanceOf(Changed.class);
+        nodes.run("CREATE TABLE \"t😁\"(id INTEGER PRIMARY KEY)");
+        assertThat(nodes.run(insert.replace("😀", "😁")).get(0))
+                .isInstanceOfSatisfying(
+                        Failed.class, failed -> assertThat(failed.message()).contains("t😁"));
+    }
+
+    /**
+     * The other nodes would run the refused statement again, and it might end in another way there. Whether it has
+     * picked a random rowid can't be known: a CHECK may have rejected that row.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"INSERT INTO t VALUES(#)", "INSERT OR IGNORE INTO t VALUES(#), (NULL)"})
+    void theLargestRowidEndsItsTransaction(String insert) throws Exception {
         try (SqliteStateMachine node = SqliteStateMachine.open(directory.resolve("leader"), ClusterLimits.DEFAULT)) {
-            Log.run(node, "CREATE TABLE t(id INTEGER PRIMARY KEY)");
-            String insert = "INSERT INTO t VALUES(9223372036854775807)";
-            assertThat(Log.recorded(node, Log.command(false, insert), new Random(1)))
+            Log.run(node, "CREATE TABLE t(id INTEGER PRIMARY KEY CHECK(id % 1000 = 807))");
+            assertThat(Log.recorded(node, Log.command(false, insert.replace("#", "807")), new Random(1)))
                     .isInstanceOf(Command.Transaction.class);
-            assertThat(Log.recorded(node, Log.command(false, insert + ", (NULL)"), new Random(1)))
+            assertThat(Log.recorded(node, Log.command(false, insert.replace("#", "" + Long.MAX_VALUE)), new Random(1)))
                     .isNotInstanceOf(Command.Transaction.class);
         }
     }
