@@ -3,6 +3,7 @@ package io.lightraft.sql;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.StatementPlan.Situation;
 import io.lightraft.sql.StatementPlan.Step;
+import io.lightraft.sql.StatementPlan.StepKind;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class PlanRunner {
 
     private static final String NOT_RUN = "not run: a statement before it failed";
+    private static final String NO_MEMORY =
+            "outcome unknown: a result needs more memory than this node has now. Look what was done.";
     private static final String READ_ONLY = "attempt to write a readonly database: ";
 
     private final Reads reads;
@@ -63,12 +66,13 @@ final class PlanRunner {
             int end = begin + step.statements().size();
             try {
                 runStep(call, step, answers);
-            } catch (ReplicaException.OutcomeUnknown e) {
-                if (plan.isSingleStep() || answers.next() == end - 1) { // the client reports it for the whole request
-                    throw e;
+            } catch (ReplicaException.OutcomeUnknown | OutOfMemoryError e) {
+                if (plan.isSingleStep() || step.kind() == StepKind.SNAPSHOT || answers.next() >= end - 1) {
+                    throw e; // it concerns the whole request, or no write but one
                 }
-                while (answers.next() < end) { // they were sent together
-                    answers.failed(SqlErrors.OUTCOME_UNKNOWN, String.valueOf(e.getMessage()));
+                String message = e instanceof OutOfMemoryError ? NO_MEMORY : String.valueOf(e.getMessage());
+                while (answers.next() < end) { // they were sent together, so none may be run again
+                    answers.failed(SqlErrors.OUTCOME_UNKNOWN, message);
                 }
             }
             OpenTransaction open = session.transaction;

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,5 +122,26 @@ class StatementQueueTests {
         assertThatThrownBy(() -> queue.runAll(List.of(new RecordedStatement(INSERT, NONE), next)))
                 .isInstanceOf(ReplicaException.Busy.class);
         assertThat(next.lines).isEmpty();
+    }
+
+    /** The others were committed with it, so they must neither run again nor be called not run. */
+    @Test
+    void anAnswerThatRunsOutOfMemoryLeavesTheRestOfItsEntryUnknown() throws IOException {
+        RecordedStatement tooLong = new RecordedStatement(INSERT + " RETURNING v", NONE) {
+            @Override
+            public void row(@Nullable Object[] values) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+
+            @Override
+            public boolean report(Throwable thrown) {
+                return true;
+            }
+        };
+        RecordedStatement next = new RecordedStatement(INSERT, NONE);
+        RecordedStatement count = new RecordedStatement("SELECT count(*) FROM t", NONE);
+        queue.runAll(List.of(tooLong, next, count));
+        assertThat(next.lines).singleElement().asString().contains("outcome unknown");
+        assertThat(count.lines).contains("row [2]");
     }
 }

@@ -140,8 +140,8 @@ final class BatchRun implements Condition.Progress {
             stream.succeeded(parsed().control());
             SqlHead head = parsed().text().head();
             boolean inserts = head.verb().equals("INSERT") || head.verb().equals("REPLACE");
-            succeeded.set(index);
             sink.done(head.countsRows() ? rowsAffected : 0, inserts ? session.lastInsertRowid() : null);
+            succeeded.set(index);
         }
 
         @Override
