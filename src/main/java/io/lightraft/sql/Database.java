@@ -79,11 +79,12 @@ public final class Database implements SqlEngine {
     public void run(Session session, Statement given, ReadOptions options, ResultSink sink) throws IOException {
         ParsedRequest request = new ParsedRequest(List.of(given));
         List<List<ParsedStatement>> strings = withinLimits(request.strings());
-        RequestKey key =
-                strings.isEmpty() ? null : session.keyFor(strings.get(0).get(0));
         if (strings.isEmpty()) {
             sink.nothing();
-        } else if (key == null) {
+            return;
+        }
+        RequestKey key = session.keyFor(strings.get(0).get(0));
+        if (key == null) {
             runPlan(session, StatementPlan.ofString(strings.get(0)), options, sink);
         } else {
             runRequest(session, request, key.take(false, options), sink);

@@ -22,19 +22,19 @@ public interface QueuedStatement extends ResultSink {
 
     ParsedStatement parsed();
 
-    /** The statement as the client wrote it, which is what an idempotency key stands for. */
+    /** The statement exactly as the client sent it. A repeated idempotency key must come with the same text. */
     default Statement given() {
         return parsed().statement();
     }
 
-    /** Asked when the statement is planned, and again before a step begins with it. */
+    /** What it needs of the statement before it. This may change to {@code ANSWER} while earlier ones run. */
     default Dependency dependency() {
         return Dependency.SUCCESS;
     }
 
     /**
-     * Called when all earlier statements are answered, unless this one was sent along with them, as its {@link
-     * #dependency} allowed.
+     * Called when the statement is first in the queue and is about to be planned. It is not called if the statement
+     * could join the plan of an earlier one.
      *
      * @return whether to run it; if not, the server has skipped it or answered it itself
      */

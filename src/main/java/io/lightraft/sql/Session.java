@@ -149,7 +149,10 @@ public final class Session {
         key = text == null ? null : new RequestKey(text);
     }
 
-    /** Returns the key if the statements that begin with this one have to be the request's one write, or else null. */
+    /**
+     * Returns the key for statements that begin with this one. Null if the request has none, or if they continue or end
+     * a transaction: then the key is kept for its COMMIT.
+     */
     @Nullable
     RequestKey keyFor(ParsedStatement first) {
         return isInTransaction() || first.control().ends() ? null : key;

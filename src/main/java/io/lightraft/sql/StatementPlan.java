@@ -34,7 +34,9 @@ import org.jspecify.annotations.Nullable;
  * ALONE        anything else
  * </pre>
  *
- * Each statement is answered as if it was sent alone, after the previous one was answered.
+ * Each statement is answered as if it was sent alone, after the previous one was answered. A <em>line</em> is a run of
+ * statements in which each needs the success of the one before: a line typed into nc, the chained steps of a Hrana
+ * batch, the statements of one SQL string.
  */
 final class StatementPlan {
 
@@ -245,7 +247,10 @@ final class StatementPlan {
         }
     }
 
-    /** Whether this many statements, with this many characters in all, are as much as a step takes. */
+    /**
+     * Whether no more should be added to this many statements, with this many characters in all. It limits what is
+     * gathered for speed, not what must run as one: a whole transaction, or a request that is one write.
+     */
     static boolean isFull(int count, int length) {
         return count >= MAX_TOGETHER || length >= Command.PART_BYTES;
     }
@@ -283,7 +288,7 @@ final class StatementPlan {
         return singleStep != null;
     }
 
-    /** Whether the plan ends before this statement. Its server may have changed its mind, for example to shut down. */
+    /** Whether no step may begin here: at the end, or where a queued statement must now wait, as during a shutdown. */
     boolean endsBefore(int statement) {
         return statement >= size()
                 || statement > 0 && !queued.isEmpty() && queued.get(statement).dependency() == Dependency.ANSWER;
@@ -323,7 +328,7 @@ final class StatementPlan {
     }
 
     /** Whether the statements before index {@code end} leave a transaction open. */
-    boolean leavesTransactionOpen(int end) {
+    private boolean leavesTransactionOpen(int end) {
         Savepoints<@Nullable Void> open = new Savepoints<>();
         statements.subList(0, end).forEach(statement -> open.follow(statement.control()));
         return !open.isEmpty();

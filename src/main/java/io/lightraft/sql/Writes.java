@@ -50,7 +50,7 @@ final class Writes {
      */
     void write(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         if (call.session().key != null && step.key() == null) {
-            throw RequestKey.notOneWrite(); // it follows the end of a transaction
+            throw RequestKey.notOneWrite(); // as in COMMIT; INSERT …, where the key is not for the INSERT
         }
         List<StatementResult> results = results(call, step);
         boolean again = undidAll(results)

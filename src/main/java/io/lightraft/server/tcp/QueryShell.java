@@ -287,10 +287,10 @@ final class QueryShell implements StatementReader.Receiver {
         @Override
         public void failed(int code, String message) throws IOException {
             table.failed(code, message);
-            // A BEGIN or COMMIT that fails leaves no transaction whose COMMIT could be held up.
-            boolean spoils =
+            // A later COMMIT must roll back after a failure within a transaction, or of the statement that opens one.
+            boolean mustRollBack =
                     control.isNone() || control.isSavepoint() ? wasInTransaction : !wasInTransaction && control.opens();
-            failures.failed(typed, code, message, spoils);
+            failures.failed(typed, code, message, mustRollBack);
             answered();
         }
 
