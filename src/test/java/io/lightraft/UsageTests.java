@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -15,6 +16,7 @@ class UsageTests {
 
     /** Each command has its name in a constant. With {@code --help} it must print its usage and not run. */
     @Test
+    @Tag("thorough")
     void everyCommandTellsHowItIsTyped(CapturedOutput output) throws Exception {
         List<String> commands = new ClassFileImporter()
                 .importPackages("io.lightraft.app").stream()

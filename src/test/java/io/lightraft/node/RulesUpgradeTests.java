@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class RulesUpgradeTests {
     Path directory;
 
     @Test
+    @Tag("thorough")
     void newRulesComeIntoForceWithTheLastNodeOfARollingUpgradeAndNeverGo() throws Exception {
         try (ThreadedCluster cluster = new ThreadedCluster(3, directory, DurableLogOptions.DEFAULTS, 1)) {
             upgrade(cluster, 0);

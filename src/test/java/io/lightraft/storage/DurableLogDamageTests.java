@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -79,6 +80,7 @@ class DurableLogDamageTests {
     }
 
     @Test
+    @Tag("thorough")
     void aFlippedByteIsRefusedWithFileAndOffsetUnlessItLiesInTheLastBatch() {
         writeBatches(8, 3);
         byte[] whole = files.content(FIRST);

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -297,6 +298,7 @@ class DurableLogTests {
     }
 
     @Test
+    @Tag("thorough")
     void aMillionEntriesAreReopenedWithinSeconds() {
         try (DurableLog log = open(DurableLogOptions.DEFAULTS)) {
             for (int from = 1; from < 1_000_000; from += 10_000) {

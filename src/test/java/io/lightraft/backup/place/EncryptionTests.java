@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -126,6 +127,7 @@ class EncryptionTests {
 
     /** Missing, duplicated or swapped frames count as damage, too. */
     @Test
+    @Tag("thorough")
     void givesNothingThatIsDamaged() throws IOException {
         byte[] body = random(3 * FRAME);
         write(open(KEY), "piece", body);

@@ -86,6 +86,7 @@ class HostileClientsTests extends ListenerTestSupport {
     }
 
     @Test
+    @Tag("thorough")
     void aClientThatReadsSlowlyKeepsItsSession() throws IOException {
         QueryListener listener = listen();
         try (NcClient client = NcClient.connect(listener.port())) {

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class NativeLibraryTests {
     }
 
     @Test
+    @Tag("thorough")
     void theFirstNodeOfTheProcessSaysWhereSqliteKeepsItsTemporaryFiles() throws IOException {
         Path first = Files.createDirectory(directory.resolve("Jörg's data"));
         Path second = Files.createDirectory(directory.resolve("other data"));

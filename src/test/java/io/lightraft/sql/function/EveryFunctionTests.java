@@ -139,6 +139,7 @@ class EveryFunctionTests {
     }
 
     @Test
+    @Tag("thorough")
     void answersTheSameInAnotherZoneAndLocale() throws Exception {
         compareWithAnotherProcess(60);
     }

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class DefinitionsTests {
      * it can read those.
      */
     @Test
+    @Tag("thorough")
     void eachFunctionThatSqliteItselfWouldNotTake() throws Exception {
         List<String> doubtful = new ArrayList<>(List.of("CREATE TABLE t(a)"));
         try (SqliteStateMachine machine = open();

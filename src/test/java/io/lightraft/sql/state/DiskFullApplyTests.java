@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class DiskFullApplyTests {
     Path directory;
 
     @Test
+    @Tag("thorough")
     void aFullDiskIsWaitedForAndLeavesTheSameResultsAsARoomyOne() throws Exception {
         List<CommittedEntry> entries = entries();
         SqliteStateMachine roomy = open(directory.resolve("roomy.sqlite"));

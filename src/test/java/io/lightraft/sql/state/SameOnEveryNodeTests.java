@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,7 @@ class SameOnEveryNodeTests {
 
     /** Virtual tables keep their statements prepared, and SQLite's step count carries over between runs of them. */
     @Test
+    @Tag("thorough")
     void aWriteIntoAFullTextTableIsTooMuchForAllNodesOrForNone() throws Exception {
         nodes.run(new Command.ChangeSettings(Map.of("steps", 100_000L)));
         nodes.run(
