@@ -13,6 +13,7 @@ import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.transaction.TransactionClient;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,22 @@ public final class Session {
     public Session(Settings settings) {
         this.settings = settings;
         foreignKeysByDefault = settings.has(Setting.FOREIGN_KEYS);
+    }
+
+    /** What a session keeps between transactions. Another node can continue the session from it. */
+    public record State(long lastInsertRowid, long changes, Settings settings, boolean foreignKeysByDefault) {}
+
+    /** Continues a session that began on another node. */
+    public Session(State state) {
+        lastInsertRowid = state.lastInsertRowid;
+        rowsAffected = state.changes;
+        settings = state.settings;
+        foreignKeysByDefault = state.foreignKeysByDefault;
+    }
+
+    /** Returns the state of a session that has settings of its own. */
+    public State state() {
+        return new State(lastInsertRowid(), rowsAffected, Objects.requireNonNull(settings), foreignKeysByDefault);
     }
 
     /** Sets whether the session's user may only read. It works like PRAGMA query_only, but SQL can't change it. */
@@ -171,6 +188,11 @@ public final class Session {
     /** Whether the session has begun a transaction and not yet ended it with COMMIT or ROLLBACK. */
     public boolean isInTransaction() {
         return transaction != null;
+    }
+
+    /** Whether a transaction is open that runs on the leader, as all but the read-only ones do. */
+    public boolean isInLeaderTransaction() {
+        return transaction != null && !transaction.readOnly;
     }
 
     /**

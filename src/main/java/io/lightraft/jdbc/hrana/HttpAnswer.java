@@ -8,9 +8,10 @@ import java.nio.charset.StandardCharsets;
  * A node's HTTP response.
  *
  * @param status the HTTP status code
+ * @param fromLeader whether the node says that it leads, which it does only at {@code /readyz}
  * @param body the body, streamed from the socket. It must be read to its end.
  */
-record HttpAnswer(int status, InputStream body) {
+record HttpAnswer(int status, boolean fromLeader, InputStream body) {
 
     private static final int MAX_TEXT_BYTES = 10_000;
 

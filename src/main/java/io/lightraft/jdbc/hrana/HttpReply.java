@@ -35,6 +35,7 @@ final class HttpReply extends ReplyReader {
             switch (name) {
                 case "type" -> type = json.string();
                 case "step" -> step = ((Number) valueOr(json.value(), 0L)).intValue();
+                case "portable_baton" -> stream.mayMoveWith(json.string());
                 case "cols" -> columns = readColumns();
                 case "error" -> error = ServerError.of(json.value());
                 default -> json.value();

@@ -4,6 +4,7 @@ import io.lightraft.jdbc.hrana.NodeException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,11 +14,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stream on a node that is reached over HTTP. The node identifies the stream by a baton, and sends a new baton with
  * each answer. Any other node can forward a request to that node.
+ *
+ * <p>Transactions run on the leader, so on a follower each of their statements takes a second hop. After such a
+ * transaction the follower offers a portable baton, which holds the session's state. If the leader is among the URL's
+ * addresses, the next request takes that baton there.
  */
 final class HttpStream implements HranaStream {
 
     private static final int UNAUTHORIZED = 401;
     private static final int SERVER_ERROR = 500;
+    private static final long MAX_MOVE_PAUSE_SECONDS = 30;
     private static final String NO_LOGIN =
             "the cluster wants a login: add user=NAME&password=PASSWORD or token=TOKEN to the URL, or set them as properties.";
 
@@ -26,6 +32,13 @@ final class HttpStream implements HranaStream {
     private final String level;
     private @Nullable NodeSocket socket;
     private @Nullable String baton;
+
+    /** The baton for a move to the leader. Valid only until the next request changes the session. */
+    private @Nullable String portableBaton;
+
+    /** Behind load balancers with several addresses a move gains nothing, and would be repeated for ever. */
+    private final Backoff moves = new Backoff(MAX_MOVE_PAUSE_SECONDS);
+
     private boolean onOtherNode;
     private boolean loginChecked;
 
@@ -37,8 +50,13 @@ final class HttpStream implements HranaStream {
 
     @Override
     public void connect(boolean continuesTransaction, Call call) throws IOException {
+        if (!continuesTransaction) {
+            moveToLeader(call);
+        }
         NodeSocket now = socket;
-        if (now != null && now.isUsable() && (continuesTransaction || !onOtherNode)) {
+        if (now != null
+                && now.isUsable()
+                && (continuesTransaction || !onOtherNode && !nodes.leader.isReplaced(now.node))) {
             call.runsOn(now);
             return;
         }
@@ -46,6 +64,29 @@ final class HttpStream implements HranaStream {
         socket = nodes.connect(cluster, call);
         baton = continuesTransaction ? baton : null;
         onOtherNode = continuesTransaction;
+    }
+
+    private void moveToLeader(Call call) {
+        String portable = portableBaton;
+        if (portable == null || socket == null) {
+            return;
+        }
+        InetSocketAddress leader = nodes.leader.leaderOtherThan(socket.node, cluster);
+        if (leader == null || !moves.tryAcquire(System.nanoTime())) {
+            return;
+        }
+        NodeSocket toLeader = nodes.leader.connect(leader, cluster, call.deadline());
+        if (toLeader != null) {
+            hangUp();
+            socket = toLeader;
+            baton = portable;
+            onOtherNode = false;
+        }
+    }
+
+    /** Records the node's offer to continue this session on the leader. */
+    void mayMoveWith(String portable) {
+        portableBaton = portable;
     }
 
     @Override
@@ -72,6 +113,7 @@ final class HttpStream implements HranaStream {
     /** Sends a GET and returns the node's refusal, or null if it answers OK. The stream continues in either case. */
     private @Nullable IOException get(String path, Call call) throws IOException {
         String before = baton;
+        giveUpOnReplacedLeader();
         try {
             HttpAnswer answer = exchange(path, null, "", call);
             String text = answer.text();
@@ -87,6 +129,10 @@ final class HttpStream implements HranaStream {
         for (int i = 0; i < steps.size(); i++) {
             steps.get(i).write(json.raw(i == 0 ? "" : ","), i);
         }
+        portableBaton = null;
+        if (!whole || key != null) { // a write without a key is worth the wait: its outcome would be unknown
+            giveUpOnReplacedLeader();
+        }
         HttpAnswer answer = exchange(
                 "/v3/cursor" + options(call),
                 json.raw("]}}"),
@@ -100,6 +146,14 @@ final class HttpStream implements HranaStream {
             return new HttpReply(this, whole ? new ByteArrayInputStream(body.readAllBytes()) : body, call);
         } catch (IOException e) {
             throw failure(e, call);
+        }
+    }
+
+    /** A frozen leader holds all the connections that have moved there, so they must notice its successor soon. */
+    private void giveUpOnReplacedLeader() {
+        NodeSocket now = socket;
+        if (now != null) {
+            now.giveUpIf(() -> nodes.leader.checkReplaced(now.node, cluster));
         }
     }
 
@@ -256,6 +310,7 @@ final class HttpStream implements HranaStream {
     private void hangUp() {
         NodeSocket now = socket;
         socket = null;
+        portableBaton = null;
         if (now != null) {
             try {
                 now.close();

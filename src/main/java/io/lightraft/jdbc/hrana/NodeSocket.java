@@ -15,6 +15,7 @@ import java.net.StandardSocketOptions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -38,6 +39,9 @@ final class NodeSocket implements Closeable {
      */
     private static final int POLL_MILLIS = 10_000;
 
+    /** How often a request that waits for its answer asks whether to give up. */
+    private static final int CHECK_MILLIS = 500;
+
     private static final int BUFFER_BYTES = 16 << 10;
     private static final int MAX_LINE_CHARS = 64 << 10;
 
@@ -54,6 +58,9 @@ final class NodeSocket implements Closeable {
     private Deadline deadline = Deadline.NONE;
     private long usedNanos = System.nanoTime();
     private boolean answered = true;
+
+    /** Whether to stop waiting for the response that has not begun yet. Null to wait as long as the node is alive. */
+    private @Nullable BooleanSupplier giveUp;
 
     private NodeSocket(InetSocketAddress node, ClusterAddress cluster, Socket socket, Socket raw) throws IOException {
         this.node = node;
@@ -115,6 +122,11 @@ final class NodeSocket implements Closeable {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** Makes the next request fail if the condition becomes true before its response begins. */
+    void giveUpIf(BooleanSupplier condition) {
+        giveUp = condition;
     }
 
     HttpAnswer get(String path, Deadline newDeadline) throws IOException {
@@ -192,11 +204,13 @@ final class NodeSocket implements Closeable {
 
     private HttpAnswer answer() throws IOException {
         String status = line();
+        giveUp = null;
         if (!status.matches("HTTP/1\\.[01] [0-9]{3}.*")) {
             throw new IOException(node + " doesn't speak HTTP. " + Advice.PORT);
         }
         boolean chunked = false;
         boolean closes = status.startsWith("HTTP/1.0");
+        boolean fromLeader = false;
         long length = -1;
         for (String line = line(); !line.isEmpty(); line = line()) {
             int colon = line.indexOf(':');
@@ -208,10 +222,13 @@ final class NodeSocket implements Closeable {
                 chunked = value.equalsIgnoreCase("chunked");
             } else if (name.equalsIgnoreCase("Connection")) {
                 closes = value.equalsIgnoreCase("close");
+            } else if (name.equalsIgnoreCase("Lightraft-Leader")) {
+                fromLeader = value.equals("true");
             }
         }
         return new HttpAnswer(
                 Integer.parseInt(status.substring(9, 12)),
+                fromLeader,
                 new Body(
                         chunked, chunked ? 0 : length < 0 ? Long.MAX_VALUE : length, closes || !chunked && length < 0));
     }
@@ -264,15 +281,18 @@ final class NodeSocket implements Closeable {
 
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
-            while (true) {
-                socket.setSoTimeout((int) Math.max(1, Math.min(deadline.remainingMillis(), POLL_MILLIS)));
+            for (int checks = 1; ; checks++) {
+                socket.setSoTimeout((int) Math.max(1, Math.min(deadline.remainingMillis(), CHECK_MILLIS)));
                 try {
                     return raw.read(bytes, offset, length);
                 } catch (SocketTimeoutException e) {
                     if (deadline.hasPassed()) {
                         throw e;
+                    } else if (giveUp != null && giveUp.getAsBoolean()) {
+                        throw new IOException(node + " does not respond, and another node has become the leader", e);
+                    } else if (checks % (POLL_MILLIS / CHECK_MILLIS) == 0) {
+                        probe();
                     }
-                    probe();
                 }
             }
         }

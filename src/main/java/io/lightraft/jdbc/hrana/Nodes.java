@@ -32,6 +32,8 @@ final class Nodes {
     private final AtomicInteger turn = new AtomicInteger();
     private final Map<InetSocketAddress, Long> failedNanos = new ConcurrentHashMap<>();
 
+    final LeaderFinder leader = new LeaderFinder(this);
+
     private Nodes(List<Host> hosts) {
         this.hosts = hosts;
     }
@@ -116,8 +118,8 @@ final class Nodes {
         }
     }
 
-    /** Returns all addresses of all hosts, starting with the next in turn. Those that failed recently come last. */
-    private List<InetSocketAddress> inOrder() {
+    /** Resolves all hosts, and returns their addresses. */
+    List<InetSocketAddress> addresses() {
         List<InetSocketAddress> nodes = new ArrayList<>();
         for (Host host : hosts) {
             try {
@@ -128,6 +130,12 @@ final class Nodes {
                 // The other hosts may resolve.
             }
         }
+        return nodes;
+    }
+
+    /** Returns all addresses, starting with the next in turn. Those that failed recently come last. */
+    private List<InetSocketAddress> inOrder() {
+        List<InetSocketAddress> nodes = addresses();
         if (nodes.isEmpty()) {
             return nodes;
         }

@@ -27,7 +27,7 @@ public final class ClientStream {
     private static final int OWN_BYTES = 1_000;
 
     final SqlEngine engine;
-    final Session session = new Session(Settings.NONE.with(Setting.FOREIGN_KEYS, true));
+    final Session session;
     private final Map<Integer, String> texts = new HashMap<>();
     private final @Nullable HranaException expiredError;
     private boolean begun;
@@ -35,8 +35,12 @@ public final class ClientStream {
     RequestOptions options = RequestOptions.NONE;
 
     ClientStream(SqlEngine engine) {
-        this.engine = engine;
-        expiredError = null;
+        this(engine, newSession(), null);
+    }
+
+    /** Creates a stream that continues a session from another node. */
+    ClientStream(SqlEngine engine, Session.State state) {
+        this(engine, new Session(state), null);
     }
 
     /**
@@ -55,8 +59,17 @@ public final class ClientStream {
      * @param expiredError the error with which every statement fails
      */
     ClientStream(SqlEngine engine, HranaException expiredError) {
+        this(engine, newSession(), expiredError);
+    }
+
+    private ClientStream(SqlEngine engine, Session session, @Nullable HranaException expiredError) {
         this.engine = engine;
+        this.session = session;
         this.expiredError = expiredError;
+    }
+
+    private static Session newSession() {
+        return new Session(Settings.NONE.with(Setting.FOREIGN_KEYS, true));
     }
 
     boolean isOver() {

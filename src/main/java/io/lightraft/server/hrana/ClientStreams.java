@@ -95,13 +95,15 @@ final class ClientStreams implements AutoCloseable {
     }
 
     /**
-     * Takes the stream of a baton. Returns a new stream if the baton is null.
+     * Takes the stream of a baton. Returns a new stream if the baton is null or portable.
      *
      * @throws HranaException if the baton has no stream, or another request has taken it
      */
     ClientStream take(@Nullable String baton) {
         if (baton == null) {
             return new ClientStream(engine);
+        } else if (PortableBaton.isPortable(baton)) {
+            return new ClientStream(engine, PortableBaton.state(baton));
         }
         IdleStream one = remove(baton);
         if (one != null) {

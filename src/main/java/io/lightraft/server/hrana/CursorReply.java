@@ -7,14 +7,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/** Answers a Hrana cursor request: streams the results of a batch as lines of JSON. The first line has the baton. */
+/**
+ * Answers a Hrana cursor request: streams the results of a batch as lines of JSON. The first line has the baton. If the
+ * batch ends a transaction that ran on another node, the last line offers the driver a {@link PortableBaton}, with which
+ * it can continue on the leader.
+ */
 final class CursorReply implements ReplyWriter, StepSink {
 
     private final BatchRun batch;
     private final @Nullable String nextBaton;
     private final JsonGenerator json;
+    private final ClientStream stream;
+    private final Leadership leadership;
+    private @Nullable String portableBaton;
 
-    CursorReply(HranaRequestBody body, ClientStream stream, @Nullable String nextBaton, JsonGenerator json) {
+    CursorReply(
+            HranaRequestBody body,
+            ClientStream stream,
+            @Nullable String nextBaton,
+            JsonGenerator json,
+            Leadership leadership) {
+        this.stream = stream;
+        this.leadership = leadership;
         batch = new BatchRun(stream, body.batch(), this);
         this.nextBaton = nextBaton;
         this.json = json;
@@ -26,7 +40,11 @@ final class CursorReply implements ReplyWriter, StepSink {
         json.writeStringProperty("baton", nextBaton);
         json.writeNullProperty("base_url");
         json.writeEndObject();
+        boolean usedLeader = stream.session.isInLeaderTransaction();
         batch.runSteps();
+        if (usedLeader && stream.options.driver() && !stream.isInTransaction() && leadership.isElsewhere()) {
+            portableBaton = PortableBaton.of(stream.session.state());
+        }
     }
 
     private void begin(String type) {
@@ -70,6 +88,9 @@ final class CursorReply implements ReplyWriter, StepSink {
     public void finish(@Nullable String baseUrl) {
         begin("replication_index");
         json.writeNullProperty("replication_index");
+        if (portableBaton != null) {
+            json.writeStringProperty("portable_baton", portableBaton);
+        }
         json.writeEndObject();
         json.writeRaw('\n');
     }

@@ -35,8 +35,9 @@ public final class HranaApi implements AutoCloseable {
         StreamForwarding forwarding = new StreamForwarding(status, nodes, clients);
         HttpRequestHandler pipeline =
                 new StreamHandler(PipelineReply::new, "application/json", true, streams, forwarding, bodies, clients);
-        HttpRequestHandler cursor =
-                new StreamHandler(CursorReply::new, "text/plain", true, streams, forwarding, bodies, clients);
+        Leadership leadership = new Leadership(status);
+        ReplyWriter.Kind lines = (body, stream, baton, json) -> new CursorReply(body, stream, baton, json, leadership);
+        HttpRequestHandler cursor = new StreamHandler(lines, "text/plain", true, streams, forwarding, bodies, clients);
         HttpRequestHandler simple =
                 new StreamHandler(SimpleReply::new, "application/json", false, streams, forwarding, bodies, clients);
         String version = HranaApi.class.getPackage().getImplementationVersion();

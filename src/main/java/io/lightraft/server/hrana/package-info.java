@@ -12,7 +12,8 @@
  * <li><b>A stream costs nothing while it has no transaction</b>, so it may stay idle for an hour. Pooled connections
  *     rely on that. Its transaction has the same limits as all transactions.
  * <li><b>A stream stays on its node</b>, and its baton begins with that node's index. Other nodes forward its requests,
- *     as a load balancer may send the next one anywhere.
+ *     as a load balancer may send the next one anywhere. Between transactions, Lightraft's driver can take the session
+ *     to the leader: see {@link io.lightraft.server.hrana.PortableBaton}.
  * <li><b>Foreign keys are enforced</b> on a new stream, whatever the cluster's default is, as clients expect that from
  *     libSQL's server. Their migrations end with {@code PRAGMA foreign_keys=on}. Until the client turns them on itself,
  *     DROP TABLE leaves the rows of other tables alone.

@@ -42,6 +42,9 @@ final class ReadyEndpoints {
      */
     void ready(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         ReplicaStatus now = status.get();
+        if (now.nodeId().equals(now.leaderId()) && request.getHeader("Lightraft-Client") != null) {
+            response.setHeader("Lightraft-Leader", "true"); // this is how the driver finds the leader
+        }
         if (now.failure() != null || query.has("noleader")) {
             tellWhetherItWorks(now, response);
         } else if (now.leaderId() == null) {

@@ -1,0 +1,151 @@
+package io.lightraft.jdbc.hrana;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out which of the URL's addresses is the leader, by asking each at {@code /readyz}. It searches on demand, on a
+ * short-lived thread, so that no statement waits for a node that is frozen or unreachable. Shared by all connections to
+ * a cluster. Thread-safe.
+ */
+final class LeaderFinder {
+
+    /** How long a node gets to accept a connection and say whether it leads. */
+    private static final long ANSWER_MILLIS = 1_000;
+
+    private static final long MAX_PAUSE_SECONDS = 2;
+
+    /** How long the finding that a former leader is silent stays valid. The node may come back. */
+    private static final long SILENCE_MILLIS = TimeUnit.SECONDS.toMillis(5);
+
+    private record Replaced(InetSocketAddress node, Deadline expiry) {}
+
+    private final Nodes nodes;
+    private final Backoff searches = new Backoff(MAX_PAUSE_SECONDS);
+    private boolean searching;
+
+    /** The node that last said that it leads. */
+    private volatile @Nullable InetSocketAddress leader;
+
+    /** Whether there is reason to think that {@link #leader} no longer leads, or can't be reached. */
+    private volatile boolean inDoubt;
+
+    private volatile @Nullable Replaced replaced;
+
+    LeaderFinder(Nodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Returns the leader for a connection whose node says that another leads. If it is unknown, starts a search. */
+    @Nullable
+    InetSocketAddress leaderOtherThan(InetSocketAddress follower, ClusterAddress cluster) {
+        InetSocketAddress known = leader;
+        if (known == null || inDoubt || known.equals(follower)) {
+            startSearch(cluster);
+            return null;
+        }
+        return known;
+    }
+
+    /** Connects to the node if it confirms in time that it leads. Otherwise no connection tries until after a search. */
+    @Nullable
+    NodeSocket connect(InetSocketAddress node, ClusterAddress cluster, Deadline deadline) {
+        NodeSocket socket = null;
+        try {
+            // Half of the time is left for the statement itself.
+            socket = connectIfLeader(node, cluster, Math.min(ANSWER_MILLIS, 1 + deadline.remainingMillis() / 2));
+        } catch (IOException e) {
+            // The connection stays where it is.
+        }
+        if (socket == null) {
+            inDoubt = true;
+        }
+        return socket;
+    }
+
+    /** Whether the node was the leader, has stopped answering, and another node leads now. */
+    boolean isReplaced(InetSocketAddress node) {
+        Replaced last = replaced;
+        return last != null && last.node.equals(node) && !last.expiry.hasPassed();
+    }
+
+    /** Like {@link #isReplaced}, for a node that is slow to answer. If it is the leader, a search checks on it. */
+    boolean checkReplaced(InetSocketAddress node, ClusterAddress cluster) {
+        if (node.equals(leader)) {
+            startSearch(cluster);
+        }
+        return isReplaced(node);
+    }
+
+    private synchronized void startSearch(ClusterAddress cluster) {
+        if (!searching && searches.tryAcquire(System.nanoTime())) {
+            Thread thread = new Thread(
+                    () -> {
+                        try {
+                            search(cluster);
+                        } finally {
+                            endSearch();
+                        }
+                    },
+                    "lightraft-find-leader");
+            thread.setDaemon(true);
+            thread.start();
+            searching = true;
+        }
+    }
+
+    private synchronized void endSearch() {
+        searching = false;
+    }
+
+    private void search(ClusterAddress cluster) {
+        InetSocketAddress former = leader;
+        List<InetSocketAddress> candidates = nodes.addresses();
+        if (candidates.size() < 2) {
+            return; // one node or a load balancer: there is nowhere to move
+        }
+        candidates.sort(Comparator.comparing(node -> !node.equals(former)));
+        InetSocketAddress silent = null;
+        for (InetSocketAddress node : candidates) {
+            try (NodeSocket socket = connectIfLeader(node, cluster, ANSWER_MILLIS)) {
+                if (socket != null) {
+                    found(node, silent);
+                    return;
+                }
+            } catch (IOException e) {
+                silent = node.equals(former) ? node : silent;
+            }
+        }
+        inDoubt = true;
+    }
+
+    private void found(InetSocketAddress node, @Nullable InetSocketAddress silentLeader) {
+        if (silentLeader != null) {
+            nodes.failed(silentLeader);
+        }
+        replaced = silentLeader == null ? null : new Replaced(silentLeader, Deadline.in(SILENCE_MILLIS));
+        leader = node;
+        inDoubt = false;
+    }
+
+    private static @Nullable NodeSocket connectIfLeader(InetSocketAddress node, ClusterAddress cluster, long millis)
+            throws IOException {
+        Deadline deadline = Deadline.in(millis);
+        NodeSocket socket = NodeSocket.connect(node, cluster, deadline);
+        boolean leads = false;
+        try {
+            HttpAnswer answer = socket.get("/readyz", deadline);
+            answer.text();
+            leads = answer.isOk() && answer.fromLeader();
+            return leads ? socket : null;
+        } finally {
+            if (!leads) {
+                socket.close();
+            }
+        }
+    }
+}
