@@ -38,11 +38,11 @@ final class Batch {
 
     /** Runs the batch and returns the outcome of each statement. */
     List<Outcome> run() throws SQLException {
-        session.lock.lock();
+        session.enter();
         try {
             return runLocked();
         } finally {
-            session.lock.unlock();
+            session.leave();
         }
     }
 
@@ -88,7 +88,7 @@ final class Batch {
     /** Runs each statement on its own. For a batch with a PRAGMA or VACUUM, which may not work inside a transaction. */
     private void oneByOne() throws SQLException {
         for (BoundStatement statement : statements) {
-            if (SqlKind.of(statement.sql()) == SqlKind.READ) {
+            if (SqlKind.of(statement.sql()).isRead()) {
                 throw new SQLException("A batch can't have a query: " + statement.sql(), "07005");
             }
             outcomes.add(session.execute(statement, Rows.ALL, call));

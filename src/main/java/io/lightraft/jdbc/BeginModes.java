@@ -1,130 +1,134 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which transactions begin as IMMEDIATE, and so wait for the write lock right away. It learns this from earlier
- * transactions.
+ * Chooses how a transaction begins. Programs repeat themselves, so the first statement predicts the rest: it identifies
+ * the transaction's {@link TransactionKind}. The first row that applies decides:
  *
- * <p>A DEFERRED transaction fails and must be retried if it reads, others write, and then it writes. An IMMEDIATE
- * transaction that only reads blocks all other writers. Programs repeat themselves, so the first statement predicts the
- * rest: if transactions that began with it usually wrote soon, the next one begins IMMEDIATE.
+ * <table>
+ * <caption>Begin modes</caption>
+ * <tr><th>the transaction</th><th>begin=auto</th><th>begin=concurrent</th></tr>
+ * <tr><td>is a thread's retry</td><td>IMMEDIATE</td><td>IMMEDIATE</td></tr>
+ * <tr><td>is of a kind that often conflicts, and is not a probe</td><td>IMMEDIATE</td><td>IMMEDIATE</td></tr>
+ * <tr><td>is of a kind that nests, without recent conflicts</td><td>CONCURRENT</td><td>CONCURRENT</td></tr>
+ * <tr><td>writes first, or is of a kind that writes soon</td><td>IMMEDIATE</td><td>CONCURRENT</td></tr>
+ * <tr><td>any other</td><td>DEFERRED</td><td>CONCURRENT</td></tr>
+ * </table>
  *
- * <p>When several transactions begin with the same unknown statement at once, the others wait to see what the first
- * does. Otherwise all but one would fail. A transaction that failed begins IMMEDIATE when its thread retries it.
- *
- * <p>A wrong guess only costs time. Shared by all connections to a cluster, and thread-safe.
+ * <p>A wrong guess costs time or a retry, never correctness. Shared by all connections to a cluster, and thread-safe.
  */
 final class BeginModes {
 
-    /** How quickly the first write must come to count as soon. A longer wait would block other writers for nothing. */
-    private static final long MAX_EARLY_WRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int MAX_KINDS = 1_000;
 
-    /** How many times longer the first transaction of a kind may take, since the program has just started. */
-    private static final int FIRST_RUN_FACTOR = 10;
+    /** How long to assume that the cluster still lacks BEGIN CONCURRENT. It may be in the middle of an upgrade. */
+    private static final long UNSUPPORTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final int MAX_STATEMENTS = 1_000;
+    private static final Map<Set<Host>, BeginModes> CLUSTERS = new ConcurrentHashMap<>();
 
-    /** The weight of the newest transaction in the moving average. */
-    private static final double NEWEST_WEIGHT = 0.2;
+    private final LongSupplier clock;
 
-    private static final Map<List<Host>, BeginModes> CLUSTERS = new ConcurrentHashMap<>();
+    /** By the hash of the first statement, which may be megabytes long. A collision is only a wrong guess. */
+    private final Map<Integer, TransactionKind> kinds = new ConcurrentHashMap<>();
 
-    private final long soonNanos;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition learned = lock.newCondition();
+    /** The key of the kind that this thread is about to retry. */
+    private final ThreadLocal<@Nullable Integer> retry = new ThreadLocal<>();
 
-    /** Statements seen for the first time, whose transaction has neither written nor ended yet. */
-    private final Set<String> open = new HashSet<>();
-
-    /** For each thread, the first statement of a transaction that came too late to write. The thread will retry it. */
-    private final Map<Thread, String> tooLate = new WeakHashMap<>();
-
-    /** The share of transactions that wrote soon, by their first statement. Least recently used first. */
-    private final Map<String, Double> writers = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Double> eldest) {
-            return size() > MAX_STATEMENTS;
-        }
-    };
+    private volatile long supportedFromNanos;
 
     static BeginModes of(List<Host> cluster) {
-        return CLUSTERS.computeIfAbsent(cluster, hosts -> new BeginModes(MAX_EARLY_WRITE_NANOS));
+        return CLUSTERS.computeIfAbsent(Set.copyOf(cluster), hosts -> new BeginModes(System::nanoTime));
     }
 
-    BeginModes(long soonNanos) {
-        this.soonNanos = soonNanos;
-    }
-
-    /**
-     * Returns whether a transaction that begins with this statement should be IMMEDIATE. May wait to see what another
-     * transaction with the same first statement does.
-     */
-    boolean writesSoon(String firstSql) {
-        lock.lock();
-        try {
-            if (firstSql.equals(tooLate.remove(Thread.currentThread()))) {
-                return true;
-            }
-            long left = FIRST_RUN_FACTOR * soonNanos;
-            while (left > 0 && !writers.containsKey(firstSql) && !open.add(firstSql)) {
-                left = learned.awaitNanos(left);
-            }
-            return writers.getOrDefault(firstSql, 0.0) > 0.5;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the code that sends the request will see it
-            return false;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Records that a transaction did not begin after {@link #writesSoon} was asked about it. */
-    void forget(String firstSql) {
-        lock.lock();
-        try {
-            open.remove(firstSql);
-            learned.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Records that this thread's transaction can't write, because others have written since it began to read. */
-    void cameTooLate(String firstSql) {
-        lock.lock();
-        try {
-            tooLate.put(Thread.currentThread(), firstSql);
-        } finally {
-            lock.unlock();
-        }
+    BeginModes(LongSupplier clock) {
+        this.clock = clock;
+        supportedFromNanos = clock.getAsLong();
     }
 
     /**
-     * Records how soon a transaction that began with this statement wrote.
+     * Chooses the mode of a transaction. May wait to see what another one with the same first statement does.
      *
-     * @param nanos the time from the answer to the first statement until the first write, or -1 if it never wrote
+     * @param concurrent true for {@code begin=concurrent}, false for {@code begin=auto}
      */
-    void learn(String firstSql, long nanos) {
-        lock.lock();
-        try {
-            long soon = writers.containsKey(firstSql) ? soonNanos : FIRST_RUN_FACTOR * soonNanos;
-            double wroteSoon = nanos >= 0 && nanos < soon ? 1 : 0;
-            writers.merge(firstSql, wroteSoon, (before, newest) -> before + NEWEST_WEIGHT * (newest - before));
-            open.remove(firstSql);
-            learned.signalAll();
-        } finally {
-            lock.unlock();
+    Choice choose(String firstSql, boolean concurrent) {
+        int key = firstSql.hashCode();
+        TransactionKind kind = kind(key);
+        boolean probe = kind.isContended();
+        if (isRetry(key) || probe && !kind.claimProbe()) {
+            return new Choice(key, kind, BeginMode.IMMEDIATE, false);
+        }
+        boolean supported = clock.getAsLong() - supportedFromNanos >= 0;
+        if (supported && (concurrent || kind.nests() && !kind.hasConflictedRecently())) {
+            return new Choice(key, kind, BeginMode.CONCURRENT, probe);
+        }
+        boolean locks = SqlKind.of(firstSql).isWriteOrLock() || kind.writesSoon();
+        return new Choice(key, kind, locks ? BeginMode.IMMEDIATE : BeginMode.DEFERRED, probe);
+    }
+
+    private boolean isRetry(int key) {
+        Integer failed = retry.get();
+        if (failed == null) {
+            return false;
+        }
+        retry.remove();
+        return failed == key;
+    }
+
+    private TransactionKind kind(int key) {
+        TransactionKind kind = kinds.get(key);
+        if (kind == null) {
+            if (kinds.size() >= MAX_KINDS) {
+                kinds.values().removeIf(other -> !other.used);
+                kinds.values().forEach(other -> other.used = false);
+            }
+            return kinds.computeIfAbsent(key, absent -> new TransactionKind(clock));
+        } else if (!kind.used) {
+            kind.used = true;
+        }
+        return kind;
+    }
+
+    /** Records that a node has refused BEGIN CONCURRENT. For a while, modes are chosen as for {@code begin=auto}. */
+    void concurrentIsUnsupported() {
+        supportedFromNanos = clock.getAsLong() + UNSUPPORTED_NANOS;
+    }
+
+    /** The mode of one transaction, and where to report how it went. */
+    final class Choice {
+
+        final TransactionKind kind;
+        final BeginMode mode;
+        private final int key;
+        private final boolean probe;
+
+        private Choice(int key, TransactionKind kind, BeginMode mode, boolean probe) {
+            this.key = key;
+            this.kind = kind;
+            this.mode = mode;
+            this.probe = probe;
+        }
+
+        /** Records that the transaction failed with SQLITE_BUSY, so that this thread will probably retry it. */
+        void failed(boolean conflict) {
+            retry.set(key);
+            if (conflict) {
+                kind.conflicted(probe);
+            }
+        }
+
+        void committed() {
+            // Success under the lock says nothing about conflicts, unless the kind takes the lock in any case.
+            if (probe || !kind.isContended()) {
+                kind.committed(probe);
+            }
         }
     }
 }

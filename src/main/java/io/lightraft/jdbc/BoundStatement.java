@@ -16,6 +16,10 @@ record BoundStatement(String sql, List<@Nullable Object> values) {
         this(sql, List.of());
     }
 
+    BoundStatement withoutLock() {
+        return new BoundStatement(LockingClause.removeFrom(sql), values);
+    }
+
     Step step(When when) {
         return new Step(when, sql, values);
     }

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code 5s}, or a number of milliseconds</td></tr>
  * <tr><td>socketTimeout</td><td>0</td><td>how long to wait for a statement's answer; 0 for no limit</td></tr>
  * <tr><td>begin</td><td>auto</td><td>when transactions take the write lock: {@code immediate} when they begin,
- *     {@code deferred} at their first write; {@code auto} learns which transactions write</td></tr>
+ *     {@code deferred} at their first write; {@code auto} learns which transactions write; {@code concurrent}
+ *     transactions run side by side, and are checked when they commit</td></tr>
  * <tr><td>dates</td><td>text</td><td>{@code millis} to write dates and times as xerial's driver does</td></tr>
  * <tr><td>zone</td><td>UTC</td><td>the time zone in which instants are written as text</td></tr>
  * <tr><td>level</td><td>linearizable</td><td>how fresh reads outside transactions must be</td></tr>

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class DriverSession {
 
     private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
+    private static final int RELEASE_TIMEOUT_SECONDS = 30;
     private static final int MAX_ORIGINS = 100;
 
     /** Held while a request is sent or rows are read. Nothing else blocks. */
@@ -41,6 +42,7 @@ final class DriverSession {
 
     final Sender sender;
     final Transaction transaction;
+    private final DeadlockResolver deadlocks;
     private final TransactionStarter starter;
     private volatile boolean autoCommit = true;
     private boolean readOnly;
@@ -62,9 +64,9 @@ final class DriverSession {
 
     DriverSession(ConnectionUrl url) {
         sender = new Sender(url);
-        BeginModes beginModes = BeginModes.of(url.cluster().hosts());
-        transaction = new Transaction(beginModes);
-        starter = new TransactionStarter(url.get(Property.BEGIN), beginModes, sender, transaction);
+        transaction = new Transaction();
+        deadlocks = DeadlockResolver.of(url.cluster().hosts());
+        starter = new TransactionStarter(url, deadlocks, sender, transaction);
         timeoutMillis = (int) url.number(Property.SOCKET_TIMEOUT);
     }
 
@@ -75,6 +77,20 @@ final class DriverSession {
      */
     Call call(int seconds) {
         return new Call(Deadline.in(seconds * 1000L).or(Deadline.in(timeoutMillis)));
+    }
+
+    /** Takes {@link #lock} to run statements. */
+    void enter() {
+        lock.lock();
+        deadlocks.enter(this);
+    }
+
+    void leave() {
+        try {
+            deadlocks.leave(this);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Finds a node that knows a leader and accepts this user's login. */
@@ -102,7 +118,19 @@ final class DriverSession {
      * @param rows how many rows to wait for. The others arrive while the program reads.
      */
     Outcome execute(BoundStatement statement, int rows, Call call) throws SQLException {
-        return execute(statement, rows, call, !autoCommit);
+        SqlKind kind = SqlKind.of(statement.sql());
+        // A read-only connection has nothing to protect, and Spring Data makes one for a finder with @Lock.
+        if (kind != SqlKind.LOCKING_READ || !readOnly) {
+            try {
+                return execute(statement, kind, rows, call, !autoCommit);
+            } catch (SQLException e) {
+                // Nodes of an older release lack FOR UPDATE. The transaction is serializable without it.
+                if (kind != SqlKind.LOCKING_READ || !Errors.isSyntaxError(e)) {
+                    throw e;
+                }
+            }
+        }
+        return execute(statement.withoutLock(), SqlKind.READ, rows, call, !autoCommit);
     }
 
     /**
@@ -110,9 +138,9 @@ final class DriverSession {
      *
      * @param begins whether to begin a transaction if none is open
      */
-    private Outcome execute(BoundStatement statement, int rows, Call call, boolean begins) throws SQLException {
-        SqlKind kind = SqlKind.of(statement.sql());
-        lock.lock();
+    private Outcome execute(BoundStatement statement, SqlKind kind, int rows, Call call, boolean begins)
+            throws SQLException {
+        enter();
         try {
             noticeLoss();
             if (transaction.state() == State.LOST
@@ -123,24 +151,43 @@ final class DriverSession {
                 return new Outcome(null, 0, null);
             }
             beforeStatement(kind);
+            if (transaction.isChangedBy(kind)) {
+                transaction.willControl(statement.sql());
+            }
             Risk risk = risk(statement.sql(), kind);
             boolean mayChange = transaction.isChangedBy(kind)
                     || readOnly && autoCommit && kind != SqlKind.READ && !transaction.isOpen();
             try {
                 ReplyReader reply = reply(statement, kind, risk, call, begins);
-                return outcome(reply, new IncomingRows(this, reply, mayChange ? kind : null, risk), statement, rows);
+                IncomingRows incoming = new IncomingRows(this, reply, mayChange ? kind : null, risk);
+                return outcome(reply, incoming, statement, kind, rows);
             } catch (SQLException e) {
                 endTransactionIfStreamBroke(risk, e);
                 throw e;
             }
         } finally {
-            lock.unlock();
+            leave();
+        }
+    }
+
+    /** Continues the open transaction as a concurrent one. If the node refuses, it continues with its lock. */
+    void releaseWriteLock() {
+        try {
+            BoundStatement release = new BoundStatement("SET TRANSACTION CONCURRENT");
+            // Not execute(), which would record this thread as the connection's user.
+            beforeStatement(SqlKind.READ);
+            ReplyReader reply = reply(release, SqlKind.READ, Risk.IN_TRANSACTION, call(RELEASE_TIMEOUT_SECONDS), false);
+            outcome(reply, new IncomingRows(this, reply, null, Risk.IN_TRANSACTION), release, SqlKind.READ, 0);
+            transaction.becameConcurrent();
+        } catch (SQLException e) {
+            endTransactionIfStreamBroke(Risk.IN_TRANSACTION, e);
         }
     }
 
     /** Runs one of the driver's own queries, without beginning a transaction. */
     Rows query(BoundStatement query) throws SQLException {
-        Rows rows = execute(query, Rows.ALL, call(0), false).rows();
+        Rows rows = execute(query, SqlKind.of(query.sql()), Rows.ALL, call(0), false)
+                .rows();
         return rows == null ? new Rows(List.of(), List.of()) : rows;
     }
 
@@ -197,6 +244,9 @@ final class DriverSession {
         unread = null;
         refuseWhatIsLost();
         transaction.willRun(kind);
+        if (kind != SqlKind.READ && !readOnly) {
+            deadlocks.mayWait();
+        }
     }
 
     /** Marks the open transaction as lost if its stream broke, during whatever request. */
@@ -228,9 +278,9 @@ final class DriverSession {
         }
     }
 
-    private Outcome outcome(ReplyReader reply, IncomingRows incoming, BoundStatement statement, int wanted)
+    private Outcome outcome(
+            ReplyReader reply, IncomingRows incoming, BoundStatement statement, SqlKind kind, int wanted)
             throws SQLException {
-        SqlKind kind = SqlKind.of(statement.sql());
         boolean rowless = reply.columns().isEmpty();
         if (rowless) {
             incoming.finish();
@@ -247,7 +297,7 @@ final class DriverSession {
         }
         Rows rows = new Rows(reply.columns(), incoming, lock);
         // Whether a write succeeded is known only after the last row that it returns.
-        rows.read(kind == SqlKind.READ ? wanted : Rows.ALL);
+        rows.read(kind.isRead() ? wanted : Rows.ALL);
         if (!incoming.isFinished()) {
             unread = rows;
             reply.deadline(Deadline.in(timeoutMillis));
@@ -262,7 +312,7 @@ final class DriverSession {
             beforeStatement(SqlKind.READ);
             Call call = call(0);
             sender.connect(risk(sql, SqlKind.READ), call);
-            return sender.stream().describe(sql, call);
+            return sender.stream().describe(LockingClause.removeFrom(sql), call);
         } catch (IOException e) {
             throw Errors.notDone(e);
         } finally {
@@ -324,25 +374,30 @@ final class DriverSession {
             commitWrites();
         } else if (transaction.state() != State.NONE) {
             execute(new BoundStatement("COMMIT"), 0, call(0));
+            transaction.committed();
         }
     }
 
     private void commitWrites() throws SQLException {
-        lock.lock();
+        enter();
         try {
             beforeStatement(SqlKind.CONTROL);
             try {
                 sender.commit(call(0));
+                transaction.committed();
+            } catch (Errors.ConflictException e) {
+                transaction.failedAsBusy(true);
+                throw e;
             } finally {
                 transaction.end(); // whatever the answer, the node has ended the transaction
             }
         } finally {
-            lock.unlock();
+            leave();
         }
     }
 
     void rollback() {
-        lock.lock();
+        enter();
         try {
             Rows rows = unread;
             if (transaction.isOpen() && rows != null && !rows.areComplete()) {
@@ -355,7 +410,7 @@ final class DriverSession {
             sender.stream().close(); // now nobody can commit the transaction
         } finally {
             transaction.end();
-            lock.unlock();
+            leave();
         }
     }
 
@@ -364,7 +419,7 @@ final class DriverSession {
     }
 
     void close() {
-        lock.lock();
+        enter();
         try {
             if (transaction.isOpen() && !isReading()) {
                 sender.stream().end(new Call(Deadline.in(CLOSE_TIMEOUT_MILLIS)));
@@ -377,7 +432,7 @@ final class DriverSession {
             sender.stream().close();
             leftBehind.forEach(Rows::abandon);
             leftBehind.clear();
-            lock.unlock();
+            leave();
         }
     }
 

@@ -40,7 +40,24 @@ final class Errors {
             List.of("CHECK COMMITHOOK FOREIGNKEY FUNCTION NOTNULL PRIMARYKEY TRIGGER UNIQUE VTAB ROWID PINNED DATATYPE"
                     .split(" "));
 
+    /** Another transaction has changed what this one has read. */
+    static final class ConflictException extends SQLTransactionRollbackException {
+
+        ConflictException(String message) {
+            super(message, "40001", BUSY);
+        }
+    }
+
     private Errors() {}
+
+    static boolean isConflict(ServerError error) {
+        return "SQLITE_BUSY_SNAPSHOT".equals(error.extendedCode());
+    }
+
+    static boolean isSyntaxError(SQLException e) {
+        return e instanceof SQLSyntaxErrorException
+                && String.valueOf(e.getMessage()).contains("syntax error");
+    }
 
     static SQLException of(ServerError error) {
         String name = error.code().replaceFirst("^SQLITE_", "");
@@ -50,7 +67,9 @@ final class Errors {
             case "CONSTRAINT" -> constraint(message, error.extendedCode());
             case "NO_LEADER", "NODE_STOPPED" -> new SQLTransientConnectionException(message, "08001");
             case "BUSY", "LOCKED", ServerError.STREAM_EXPIRED ->
-                new SQLTransactionRollbackException(message, "40001", code == 0 ? BUSY : code);
+                isConflict(error)
+                        ? new ConflictException(message)
+                        : new SQLTransactionRollbackException(message, "40001", code == 0 ? BUSY : code);
             case "OUTCOME_UNKNOWN" -> unknown(message, null);
             case "INTERRUPT" -> new SQLTimeoutException(message, "57014", code);
             case "READONLY", "AUTH" -> new SQLException(message, "25006", code);

@@ -29,11 +29,11 @@ final class MultiStatement {
     }
 
     List<Outcome> run() throws SQLException {
-        session.lock.lock();
+        session.enter();
         try {
             return runLocked();
         } finally {
-            session.lock.unlock();
+            session.leave();
         }
     }
 
@@ -49,6 +49,10 @@ final class MultiStatement {
         }
         SqlKind access = reads ? SqlKind.READ : SqlKind.WRITE;
         session.beforeStatement(access);
+        statements.stream()
+                .filter(statement -> SqlKind.firstWord(statement).matches("BEGIN|SAVEPOINT"))
+                .findFirst()
+                .ifPresent(transaction::willControl);
         boolean wasOpen = transaction.isOpen();
         Risk risk = !wasOpen
                 ? reads ? Risk.NONE : Risk.SEPARATE_WRITES
@@ -72,7 +76,7 @@ final class MultiStatement {
         try {
             ReplyReader reply =
                     begins ? session.begin(steps, statements.get(0), call) : session.sender.send(steps, risk, call);
-            transaction.willRun(access);
+            transaction.willRun(kinds.contains(SqlKind.LOCKING_READ) ? SqlKind.LOCKING_READ : access);
             answers.read(reply, begins ? 1 : 0, statements.size());
             return answers;
         } catch (SQLException e) {

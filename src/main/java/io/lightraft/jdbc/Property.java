@@ -18,8 +18,8 @@ enum Property {
     SOCKET_TIMEOUT("0", "", "how long to wait for the answer to a statement: 5s, or milliseconds; 0 for no limit"),
     BEGIN(
             "auto",
-            "auto|immediate|deferred",
-            "whether transactions wait for their turn to write at once, or with their first write; auto learns which"),
+            "auto|concurrent|immediate|deferred",
+            "when transactions take the write lock: concurrent ones run side by side without it; auto learns which write"),
     DATES("text", "text|millis", "how dates and times are written; millis for data that xerial's driver has written"),
     ZONE("UTC", "", "the time zone of instants that are written as text"),
     LEVEL(

@@ -6,6 +6,8 @@ import io.lightraft.jdbc.metadata.SqlScanner;
 enum SqlKind {
     /** Changes nothing, so it is safe to send twice. */
     READ,
+    /** A read that takes the write lock if it is in a transaction: {@code SELECT … FOR UPDATE}. */
+    LOCKING_READ,
     /** Begins or ends a transaction. */
     CONTROL,
     /** Sets, releases or rolls back to a savepoint. Outside a transaction, a savepoint begins one. */
@@ -18,11 +20,20 @@ enum SqlKind {
 
     static SqlKind of(String sql) {
         String first = firstWord(sql);
-        return switch (first) {
+        SqlKind kind = switch (first) {
             case "WITH" -> ofWord(verbAfterWith(sql));
             case "ROLLBACK" -> namesSavepoint(sql) ? SAVEPOINT : CONTROL;
             default -> ofWord(first);
         };
+        return kind == READ && LockingClause.isIn(sql) ? LOCKING_READ : kind;
+    }
+
+    boolean isRead() {
+        return this == READ || this == LOCKING_READ;
+    }
+
+    boolean isWriteOrLock() {
+        return this == WRITE || this == LOCKING_READ;
     }
 
     /**

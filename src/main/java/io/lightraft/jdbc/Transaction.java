@@ -1,5 +1,6 @@
 package io.lightraft.jdbc;
 
+import io.lightraft.jdbc.BeginModes.Choice;
 import io.lightraft.jdbc.hrana.ServerError;
 import org.jspecify.annotations.Nullable;
 
@@ -16,21 +17,31 @@ final class Transaction {
         LOST
     }
 
-    private final BeginModes beginModes;
     private State state = State.NONE;
-    private @Nullable String firstRead;
+    private BeginMode mode = BeginMode.DEFERRED;
+
+    /** The mode of the transaction that the program's own SQL may be about to begin. */
+    private BeginMode written = BeginMode.DEFERRED;
+
+    /** Where to report how the transaction went. Null if the program has chosen the mode, or after a report. */
+    private @Nullable Choice choice;
+
+    /** Whether it is still to be reported how soon the transaction wrote. */
+    private boolean timed;
+
     private long readNanos;
 
     /** The time from the answer to the first statement until the first write, or -1 if there was no write yet. */
     private long nanosToWrite = -1;
 
     private boolean wrote;
+
+    /** Whether the program asked for IMMEDIATE. Then the driver never releases the write lock. */
+    private boolean keepsLock;
+
+    private boolean mayHoldLock;
     private boolean isSavepoint;
     private String loss = "";
-
-    Transaction(BeginModes beginModes) {
-        this.beginModes = beginModes;
-    }
 
     State state() {
         return state;
@@ -40,7 +51,7 @@ final class Transaction {
         return state == State.OPEN;
     }
 
-    /** Whether the transaction may have written, so that the outcome of its COMMIT matters. */
+    /** Whether the transaction may have written or locked, so that the outcome of its COMMIT matters. */
     boolean hasWritten() {
         return wrote;
     }
@@ -50,18 +61,48 @@ final class Transaction {
         return loss;
     }
 
+    /** Whether the transaction may hold the write lock, and is allowed to release it to resolve a deadlock. */
+    boolean mayReleaseLock() {
+        return state == State.OPEN && mayHoldLock && !keepsLock;
+    }
+
+    /** Whether a transaction of this kind has deadlocked before. */
+    boolean nests() {
+        return choice != null && choice.kind.nests();
+    }
+
+    /** Records that the transaction has released the write lock, and continues as a concurrent one. */
+    void becameConcurrent() {
+        mode = BeginMode.CONCURRENT;
+        mayHoldLock = false;
+        if (choice != null) {
+            choice.kind.markNesting();
+        }
+    }
+
     /**
      * Records that the transaction has begun with its first statement.
      *
-     * @param learns whether {@link BeginModes} should learn from this transaction
+     * @param newChoice null if the program has chosen the mode
      */
-    void begin(String firstSql, boolean learns) {
+    void begin(SqlKind first, BeginMode newMode, @Nullable Choice newChoice) {
         state = State.OPEN;
-        SqlKind kind = SqlKind.of(firstSql);
-        wrote = kind != SqlKind.READ && kind != SqlKind.SAVEPOINT;
-        firstRead = learns ? firstSql : null;
+        mode = newMode;
+        choice = newChoice;
+        timed = newChoice != null;
+        mayHoldLock = mode == BeginMode.IMMEDIATE;
+        keepsLock = mayHoldLock && newChoice == null;
+        wrote = first != SqlKind.READ && first != SqlKind.SAVEPOINT;
         readNanos = System.nanoTime();
         nanosToWrite = -1;
+        if (first.isWriteOrLock()) {
+            willRun(first);
+        }
+    }
+
+    /** Records the program's own BEGIN, COMMIT or SAVEPOINT before it runs. */
+    void willControl(String sql) {
+        written = BeginMode.of(sql);
     }
 
     /** Whether a statement of this kind may begin or end the transaction. */
@@ -71,21 +112,38 @@ final class Transaction {
 
     /** Records that a statement of this kind is about to run. */
     void willRun(SqlKind kind) {
-        if (state == State.OPEN && (kind == SqlKind.WRITE || kind == SqlKind.PRAGMA)) {
+        if (state == State.OPEN && (kind.isWriteOrLock() || kind == SqlKind.PRAGMA)) {
             nanosToWrite = nanosToWrite < 0 ? System.nanoTime() - readNanos : nanosToWrite;
             wrote = true;
+            mayHoldLock |= mode == BeginMode.DEFERRED || mode == BeginMode.CONCURRENT && kind == SqlKind.LOCKING_READ;
         }
     }
 
     /**
-     * Reports to {@link BeginModes} how soon this transaction wrote. Call it only after the first write or at the end:
-     * the transactions that wait for this report could otherwise get ahead of this one.
+     * Reports how soon this transaction wrote. Call it only after the first write or at the end: the transactions that
+     * wait for this report could otherwise get ahead of this one.
      */
     private void learn() {
-        if (firstRead != null) {
-            beginModes.learn(firstRead, nanosToWrite);
+        if (timed && choice != null) {
+            choice.kind.wroteAfter(nanosToWrite);
         }
-        firstRead = null;
+        timed = false;
+    }
+
+    /** Reports that a statement or the COMMIT failed with SQLITE_BUSY. */
+    void failedAsBusy(boolean conflict) {
+        learn();
+        if (choice != null) {
+            choice.failed(conflict);
+        }
+        choice = null;
+    }
+
+    /** Reports a successful COMMIT, after which the transaction may have ended already. */
+    void committed() {
+        if (choice != null) {
+            choice.committed();
+        }
     }
 
     /**
@@ -96,14 +154,14 @@ final class Transaction {
      * @param failure the statement's error, or null
      */
     void updateFromNode(boolean isOpen, @Nullable SqlKind change, @Nullable ServerError failure) {
-        if (firstRead != null && failure != null && failure.is(ServerError.BUSY)) {
-            beginModes.cameTooLate(firstRead);
+        if (state == State.OPEN && failure != null && failure.is(ServerError.BUSY)) {
+            failedAsBusy(Errors.isConflict(failure));
         }
         if (nanosToWrite >= 0) {
             learn();
         }
         if (isOpen && state != State.OPEN) {
-            begin("BEGIN", false);
+            begin(SqlKind.CONTROL, written, null);
             isSavepoint = change == SqlKind.SAVEPOINT;
         } else if (!isOpen && state == State.OPEN && change != null) {
             end();

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc;
 
+import io.lightraft.jdbc.BeginModes.Choice;
 import io.lightraft.jdbc.Sender.Risk;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.ReplyReader;
@@ -10,36 +11,66 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses how a connection's transactions begin, and sends their BEGIN. */
 final class TransactionStarter {
 
-    /** The value of {@link Property#BEGIN}. */
-    private final String how;
+    /** The mode that {@link Property#BEGIN} prescribes, or null if {@link BeginModes} chooses it. */
+    private final @Nullable BeginMode fixed;
 
+    private final boolean concurrent;
     private final BeginModes beginModes;
+    private final DeadlockResolver deadlocks;
     private final Sender sender;
     private final Transaction transaction;
 
-    TransactionStarter(String how, BeginModes beginModes, Sender sender, Transaction transaction) {
-        this.how = how;
-        this.beginModes = beginModes;
+    TransactionStarter(ConnectionUrl url, DeadlockResolver deadlocks, Sender sender, Transaction transaction) {
+        String how = url.get(Property.BEGIN);
+        fixed = switch (how) {
+            case "immediate" -> BeginMode.IMMEDIATE;
+            case "deferred" -> BeginMode.DEFERRED;
+            default -> null;
+        };
+        concurrent = how.equals("concurrent");
+        beginModes = BeginModes.of(url.cluster().hosts());
+        this.deadlocks = deadlocks;
         this.sender = sender;
         this.transaction = transaction;
     }
 
     /** See {@link DriverSession#begin}. */
     ReplyReader begin(List<Step> steps, String firstSql, boolean readOnly, Call call) throws SQLException {
-        boolean learns = !readOnly && how.equals("auto") && SqlKind.of(firstSql) != SqlKind.WRITE;
+        BeginMode prescribed = readOnly ? BeginMode.READONLY : fixed;
+        if (prescribed != null) {
+            return begin(prescribed, null, steps, firstSql, call);
+        }
+        Choice choice = beginModes.choose(firstSql, concurrent);
+        try {
+            return begin(choice.mode, choice, steps, firstSql, call);
+        } catch (SQLException e) {
+            if (choice.mode != BeginMode.CONCURRENT || !Errors.isSyntaxError(e)) {
+                throw e;
+            }
+            beginModes.concurrentIsUnsupported(); // by a node of an older release
+            choice = beginModes.choose(firstSql, concurrent);
+            return begin(choice.mode, choice, steps, firstSql, call);
+        }
+    }
+
+    private ReplyReader begin(BeginMode mode, @Nullable Choice choice, List<Step> steps, String firstSql, Call call)
+            throws SQLException {
         List<Step> all = new ArrayList<>(steps.size() + 1);
-        all.add(new Step(When.ALWAYS, beginSql(readOnly, learns && !beginModes.writesSoon(firstSql))));
+        all.add(new Step(When.ALWAYS, mode.sql));
         all.addAll(steps);
+        if (mode == BeginMode.IMMEDIATE) {
+            deadlocks.mayWait();
+        }
         try {
             ReplyReader reply = sender.send(all, Risk.NONE, call);
             ServerError error = reply.error();
             if (error == null) {
-                transaction.begin(firstSql, learns);
+                transaction.begin(SqlKind.of(firstSql), mode, choice);
             }
             while (reply.nextStep() && error != null) {
                 // The steps after a failed BEGIN didn't run.
@@ -51,18 +82,9 @@ final class TransactionStarter {
         } catch (IOException e) {
             throw Errors.lost(String.valueOf(e.getMessage()), e);
         } finally {
-            if (learns && !transaction.isOpen()) {
-                beginModes.forget(firstSql);
+            if (choice != null && !transaction.isOpen()) {
+                choice.kind.didNotBegin();
             }
         }
-    }
-
-    private String beginSql(boolean readOnly, boolean onlyReads) {
-        if (readOnly) {
-            return "BEGIN READONLY";
-        } else if (how.equals("auto")) {
-            return onlyReads ? "BEGIN DEFERRED" : "BEGIN IMMEDIATE";
-        }
-        return "BEGIN " + how.toUpperCase(Locale.ROOT);
     }
 }

@@ -14,7 +14,8 @@
  *     rows to the program.
  * </ol>
  *
- * <p>The driver has no threads, and needs nothing but the JDK.
+ * <p>{@code BeginModes} chooses how a transaction begins. {@code DeadlockResolver} lets nested transactions continue, and
+ * has the driver's only thread. The driver needs nothing but the JDK.
  */
 @NullMarked
 package io.lightraft.jdbc;

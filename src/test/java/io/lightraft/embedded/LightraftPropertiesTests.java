@@ -87,7 +87,7 @@ class LightraftPropertiesTests {
         metadata.get("properties")
                 .forEach(property -> described.add(property.get("name").asString()));
 
-        List<String> known = new ArrayList<>(List.of("lightraft.enabled"));
+        List<String> known = new ArrayList<>(List.of("lightraft.enabled", "lightraft.jdbc.begin"));
         Arrays.stream(LightraftProperties.class.getRecordComponents())
                 .map(component ->
                         component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT))

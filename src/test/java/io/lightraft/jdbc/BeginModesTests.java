@@ -1,54 +1,143 @@
 package io.lightraft.jdbc;
 
+import static io.lightraft.jdbc.BeginMode.CONCURRENT;
+import static io.lightraft.jdbc.BeginMode.DEFERRED;
+import static io.lightraft.jdbc.BeginMode.IMMEDIATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.jdbc.BeginModes.Choice;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-/** Tests which transactions wait for the write lock when they begin. */
+/** Tests how the driver chooses the mode of a transaction from what earlier ones did. */
 class BeginModesTests {
 
     private static final String READ = "SELECT amount FROM account WHERE id = ?";
+    private static final String WRITE = "UPDATE account SET amount = 0";
 
-    private final BeginModes modes = new BeginModes(TimeUnit.MINUTES.toNanos(1));
+    private final AtomicLong now = new AtomicLong();
+    private final BeginModes modes = new BeginModes(now::get);
 
-    @Test
-    void thoseOfAKindThatUsuallyWritesDo() {
-        assertThat(modes.writesSoon(READ)).as("the first one").isFalse();
-        modes.learn(READ, 1);
-        assertThat(modes.writesSoon(READ)).isTrue();
-        for (int i = 0; i < 5; i++) {
-            modes.learn(READ, -1);
-        }
-        assertThat(modes.writesSoon(READ)).isFalse();
+    private Choice auto(String firstSql) {
+        return modes.choose(firstSql, false);
     }
 
-    /** An ended transaction can't show any more whether its kind writes, whatever its first statement was. */
-    @Test
-    @Timeout(30)
-    void nobodyWaitsForOneThatIsOver() {
-        for (String first : List.of(READ, "PRAGMA user_version", "SAVEPOINT")) {
-            Transaction transaction = new Transaction(modes);
-            assertThat(modes.writesSoon(first)).isFalse();
-            transaction.begin(first, true);
-            transaction.end();
-            assertThat(modes.writesSoon(first)).isFalse();
+    private Choice concurrent(String firstSql) {
+        return modes.choose(firstSql, true);
+    }
+
+    private void pass(Duration time) {
+        now.addAndGet(time.toNanos());
+    }
+
+    /** Runs a transaction a millisecond, retries those that conflict, and returns how many took the lock at first. */
+    private int locked(int transactions, int conflictEvery) {
+        int locked = 0;
+        for (int i = 1; i <= transactions; i++) {
+            pass(Duration.ofMillis(1));
+            Choice choice = concurrent(READ);
+            if (choice.mode == IMMEDIATE) {
+                locked++;
+            } else if (i % conflictEvery == 0) {
+                choice.failed(true);
+                choice = concurrent(READ);
+            }
+            choice.committed();
         }
-        assertThat(modes.writesSoon("SELECT 1")).isFalse();
-        modes.forget("SELECT 1"); // the transaction never began
-        assertThat(modes.writesSoon("SELECT 1")).isFalse();
+        return locked;
+    }
+
+    @Test
+    void autoLocksAtOnceForKindsThatUsuallyWriteSoon() {
+        Choice first = auto(READ);
+        assertThat(first.mode).isEqualTo(DEFERRED);
+        first.kind.wroteAfter(1);
+        assertThat(auto(READ).mode).isEqualTo(IMMEDIATE);
+        for (int i = 0; i < 5; i++) {
+            first.kind.wroteAfter(-1);
+        }
+        assertThat(auto(READ).mode).isEqualTo(DEFERRED);
+    }
+
+    @Test
+    void autoLocksAtOnceIfTheFirstStatementNeedsTheLock() {
+        assertThat(auto(WRITE).mode).isEqualTo(IMMEDIATE);
+        assertThat(auto(READ + " FOR UPDATE").mode).isEqualTo(IMMEDIATE);
     }
 
     /** This happens when ten requests arrive at once at an application that has just started. */
     @Test
-    void thoseThatBeginTogetherWithTheFirstOfAKindFollowItsExample() {
-        assertThat(modes.writesSoon(READ)).isFalse();
-        CompletableFuture<Boolean> second = CompletableFuture.supplyAsync(() -> modes.writesSoon(READ));
-        assertThat(modes.writesSoon("SELECT 1")).as("another kind").isFalse();
-        modes.learn(READ, 1);
-        assertThat(second.join()).isTrue();
+    void transactionsThatBeginTogetherWithTheFirstOfAKindFollowItsExample() {
+        Choice first = auto(READ);
+        CompletableFuture<Choice> second = CompletableFuture.supplyAsync(() -> auto(READ));
+        assertThat(auto("SELECT 1").mode).as("another kind").isEqualTo(DEFERRED);
+        first.kind.wroteAfter(1);
+        assertThat(second.join().mode).isEqualTo(IMMEDIATE);
+    }
+
+    @Test
+    void aRetryTakesTheLockOnce() {
+        for (boolean concurrent : List.of(false, true)) {
+            modes.choose(READ, concurrent).failed(true);
+            assertThat(CompletableFuture.supplyAsync(() -> concurrent(READ)).join().mode)
+                    .as("another thread")
+                    .isEqualTo(CONCURRENT);
+            assertThat(modes.choose(READ, concurrent).mode).isEqualTo(IMMEDIATE);
+            assertThat(modes.choose(READ, concurrent).mode).isNotEqualTo(IMMEDIATE);
+        }
+    }
+
+    @Test
+    void kindsThatRarelyConflictStayConcurrent() {
+        assertThat(locked(10_000, 10)).isZero();
+    }
+
+    @Test
+    void kindsThatAlwaysConflictTakeTheLockExceptForAFewProbes() {
+        assertThat(locked(10_000, 1)).isGreaterThan(9_975);
+        assertThat(concurrent(WRITE).mode).as("another kind").isEqualTo(CONCURRENT);
+    }
+
+    @Test
+    void aKindIsConcurrentAgainOnceItsConflictsAreOver() {
+        locked(10_000, 1);
+        pass(Duration.ofMinutes(1));
+        assertThat(locked(1_000, Integer.MAX_VALUE)).isZero();
+    }
+
+    @Test
+    void autoBeginsKindsThatNestAsConcurrentUnlessTheyConflict() {
+        auto(WRITE).kind.markNesting();
+        Choice next = auto(WRITE);
+        assertThat(next.mode).isEqualTo(CONCURRENT);
+
+        next.failed(true);
+        assertThat(auto(WRITE).mode).as("the retry").isEqualTo(IMMEDIATE);
+        assertThat(auto(WRITE).mode).isEqualTo(IMMEDIATE);
+        pass(Duration.ofMinutes(1));
+        assertThat(auto(WRITE).mode).isEqualTo(CONCURRENT);
+    }
+
+    @Test
+    void concurrentActsLikeAutoWhileTheClusterLacksIt() {
+        modes.concurrentIsUnsupported();
+        assertThat(concurrent(WRITE).mode).isEqualTo(IMMEDIATE);
+        assertThat(concurrent(READ).mode).isEqualTo(DEFERRED);
+        pass(Duration.ofSeconds(10));
+        assertThat(concurrent(WRITE).mode).isEqualTo(CONCURRENT);
+    }
+
+    @Test
+    void aFloodOfDistinctStatementsDisplacesOnlyUnusedKinds() {
+        TransactionKind used = concurrent(READ).kind;
+        TransactionKind unused = concurrent(WRITE).kind;
+        for (int i = 0; i < 5_000; i++) {
+            concurrent("SELECT " + i);
+            assertThat(concurrent(READ).kind).isSameAs(used);
+        }
+        assertThat(concurrent(WRITE).kind).isNotSameAs(unused);
     }
 }

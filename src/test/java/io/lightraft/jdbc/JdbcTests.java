@@ -580,7 +580,7 @@ class JdbcTests {
                 .hasMessageContaining("'tiemout'")
                 .hasMessageContaining("socketTimeout");
         assertThatThrownBy(() -> node.connect("shop")).hasMessageContaining("'shop'");
-        assertThatThrownBy(() -> node.connect("?begin=late")).hasMessageContaining("auto or immediate or deferred");
+        assertThatThrownBy(() -> node.connect("?begin=late")).hasMessageContaining("auto or concurrent or immediate");
         assertThatThrownBy(() -> DriverManager.getConnection("jdbc:lightraft://127.0.0.1:1/"))
                 .isInstanceOf(SQLTransientConnectionException.class)
                 .hasMessageContaining("127.0.0.1:1");

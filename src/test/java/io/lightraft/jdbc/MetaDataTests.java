@@ -96,6 +96,7 @@ class MetaDataTests {
                         "getDriverMinorVersion",
                         "getURL",
                         "usesLocalFiles",
+                        "supportsSelectForUpdate",
                         // xerial's driver says that NULL is sorted high, and also first in either direction. Both are
                         // wrong.
                         "nullsAreSortedHigh",

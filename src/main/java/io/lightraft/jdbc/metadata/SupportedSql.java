@@ -282,7 +282,7 @@ abstract class SupportedSql implements DatabaseMetaData {
 
     @Override
     public boolean supportsSelectForUpdate() {
-        return false;
+        return true;
     }
 
     @Override

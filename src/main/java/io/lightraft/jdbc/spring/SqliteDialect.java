@@ -40,11 +40,11 @@ public final class SqliteDialect extends AbstractDialect implements JdbcDialect 
         }
     };
 
-    /** An empty lock clause. Transactions are serializable, so there are no locks to ask for. */
+    /** There is one write lock, so all lock modes are the same. */
     private static final LockClause LOCK = new LockClause() {
         @Override
         public String getLock(LockOptions options) {
-            return "";
+            return "FOR UPDATE";
         }
 
         @Override

@@ -1,0 +1,29 @@
+package io.lightraft.jdbc;
+
+import io.lightraft.jdbc.metadata.SqlScanner;
+
+/** The word after BEGIN, which decides when a transaction takes the write lock. */
+enum BeginMode {
+    /** Never. */
+    READONLY,
+    /** At its first write. */
+    DEFERRED,
+    /** At once. */
+    IMMEDIATE,
+    /** Only for {@code FOR UPDATE}, or for work that is expensive to repeat. */
+    CONCURRENT;
+
+    final String sql = "BEGIN " + name();
+
+    /** Returns the mode of a BEGIN that the program wrote itself. */
+    static BeginMode of(String begin) {
+        SqlScanner scanner = new SqlScanner(begin);
+        String word = scanner.next() && scanner.next() ? scanner.word() : "";
+        return switch (word) {
+            case "IMMEDIATE", "EXCLUSIVE" -> IMMEDIATE;
+            case "CONCURRENT" -> CONCURRENT;
+            case "READONLY" -> READONLY;
+            default -> DEFERRED;
+        };
+    }
+}
