@@ -133,6 +133,13 @@
       <scope>provided</scope>
     </dependency>
 
+    <!-- Only for the JDBC driver, which adds FOR UPDATE to Hibernate's SQLite dialect. -->
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-community-dialects</artifactId>
+      <scope>provided</scope>
+    </dependency>
+
     <!-- Only for the starter's test support for applications. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -294,7 +301,9 @@
           <!-- The plugin's default stops the JIT at C1, which would slow a database for good. -->
           <optimizedLaunch>false</optimizedLaunch>
           <!-- Needed only to compile the driver and the starter. -->
-          <excludeGroupIds>org.springframework.data,org.junit.jupiter,org.junit.platform,org.opentest4j,org.apiguardian</excludeGroupIds>
+          <excludeGroupIds>org.springframework.data,org.junit.jupiter,org.junit.platform,org.opentest4j,org.apiguardian,
+            org.hibernate.orm,org.hibernate.models,jakarta.persistence,jakarta.transaction,jakarta.inject,jakarta.xml.bind,
+            jakarta.activation,org.glassfish.jaxb,org.eclipse.angus,com.sun.istack,net.bytebuddy,org.antlr,org.jboss.logging</excludeGroupIds>
           <excludes>
             <exclude><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId></exclude>
             <exclude><groupId>org.springframework</groupId><artifactId>spring-test</artifactId></exclude>

@@ -245,7 +245,7 @@ class ArchitectureTests {
             .that()
             .resideInAPackage(ROOT + "jdbc..")
             .and()
-            .resideOutsideOfPackage(ROOT + "jdbc.spring")
+            .resideOutsideOfPackages(ROOT + "jdbc.spring", ROOT + "jdbc.hibernate")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
