@@ -183,7 +183,8 @@ final class ConnectionUrl {
     }
 
     boolean isOn(Property property) {
-        return get(property).matches("true|on");
+        String value = get(property);
+        return value.equals("true") || value.equals("on");
     }
 
     long number(Property property) {

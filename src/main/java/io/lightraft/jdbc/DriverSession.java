@@ -214,8 +214,8 @@ final class DriverSession {
         if (!transaction.isOpen()) {
             return kind == SqlKind.WRITE || kind == SqlKind.NO_TRANSACTION ? Risk.ATOMIC_WRITE : Risk.NONE;
         }
-        boolean commits =
-                transaction.isChangedBy(kind) && SqlKind.firstWord(sql).matches("COMMIT|END|RELEASE");
+        boolean commits = transaction.isChangedBy(kind)
+                && List.of("COMMIT", "END", "RELEASE").contains(SqlKind.firstWord(sql));
         return commits && transaction.hasWritten() ? Risk.COMMITS : Risk.IN_TRANSACTION;
     }
 

@@ -6,12 +6,15 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Describes the parameters of a statement for JDBC, from its SQL alone. It never asks a node, because programs call it
  * for every null that they set. SQLite's parameters have no types, so all are reported as VARCHAR.
  */
 public final class ParametersMetaData implements ParameterMetaData {
+
+    private static final Pattern NUMBERED = Pattern.compile("\\?[0-9]{1,6}");
 
     private final int count;
 
@@ -26,7 +29,7 @@ public final class ParametersMetaData implements ParameterMetaData {
         SqlScanner scanner = new SqlScanner(sql);
         while (scanner.next()) {
             String token = scanner.isParameter() ? scanner.text() : "";
-            if (token.matches("\\?[0-9]{1,6}")) {
+            if (token.length() > 1 && NUMBERED.matcher(token).matches()) {
                 count = Math.max(count, Integer.parseInt(token.substring(1)));
             } else if (token.equals("?") || token.length() > 1 && names.add(token)) {
                 count++;

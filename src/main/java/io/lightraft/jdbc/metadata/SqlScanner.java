@@ -3,11 +3,13 @@ package io.lightraft.jdbc.metadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Splits SQL into tokens, skipping whitespace and comments. */
 public final class SqlScanner {
 
     /** How many characters at the start of a statement are enough to recognize CREATE TRIGGER. */
+    private static final Pattern TRIGGER = Pattern.compile("CREATE (TEMP |TEMPORARY )?TRIGGER ");
     private static final int MAX_TRIGGER_CHARS = "CREATE TEMPORARY TRIGGER x".length();
 
     private final String sql;
@@ -58,8 +60,7 @@ public final class SqlScanner {
         String before = "";
         while (scanner.next()) {
             boolean ends = scanner.first() == ';';
-            boolean trigger = words.matches("CREATE (TEMP |TEMPORARY )?TRIGGER .*");
-            if (ends && from >= 0 && (!trigger || before.equals("; END"))) {
+            if (ends && from >= 0 && (!TRIGGER.matcher(words).lookingAt() || before.equals("; END"))) {
                 statements.add(sql.substring(from, scanner.start));
                 from = -1;
                 words = "";

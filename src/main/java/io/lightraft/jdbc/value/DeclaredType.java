@@ -3,6 +3,7 @@ package io.lightraft.jdbc.value;
 import java.sql.Types;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,11 @@ public record DeclaredType(String name, int precision, int scale) {
 
     private static final Pattern FORM =
             Pattern.compile("([^(]*)(?:\\(\\s*(\\d{1,9})\\s*(?:,\\s*(\\d{1,9})\\s*)?\\).*)?.*");
+
+    /** The types parsed so far. {@code getObject} needs one for every value, and a schema has only a few. */
+    private static final Map<String, DeclaredType> PARSED = new ConcurrentHashMap<>();
+
+    private static final int MAX_PARSED = 1_000;
 
     private static final Map<String, Integer> KNOWN = Map.ofEntries(
             Map.entry("BOOLEAN", Types.BOOLEAN),
@@ -52,7 +58,14 @@ public record DeclaredType(String name, int precision, int scale) {
      * @param declared the type as written in CREATE TABLE, or null for an expression
      */
     public static DeclaredType of(@Nullable String declared) {
-        Matcher parts = FORM.matcher(declared == null ? "" : declared.replace('\n', ' '));
+        if (PARSED.size() > MAX_PARSED) {
+            PARSED.clear();
+        }
+        return PARSED.computeIfAbsent(declared == null ? "" : declared, DeclaredType::parse);
+    }
+
+    private static DeclaredType parse(String declared) {
+        Matcher parts = FORM.matcher(declared.replace('\n', ' '));
         if (!parts.matches()) {
             return new DeclaredType("", 0, 0);
         }
