@@ -161,10 +161,10 @@ final class HttpStream implements HranaStream {
      * Returns the query string with the read level and the timeout, after which the node ends the statements by itself.
      */
     private String options(Call call) {
-        String timeout = call.deadline().isNone()
-                ? ""
-                : "&timeout=" + Math.max(1, call.deadline().remainingMillis()) + "ms";
-        return "?level=" + level + timeout;
+        if (call.deadline().isNone()) {
+            return level.equals("linearizable") ? "" : "?level=" + level; // the node's default saves it some parsing
+        }
+        return "?level=" + level + "&timeout=" + Math.max(1, call.deadline().remainingMillis()) + "ms";
     }
 
     @Override

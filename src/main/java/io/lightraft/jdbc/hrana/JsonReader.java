@@ -1,11 +1,11 @@
 package io.lightraft.jdbc.hrana;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,14 +17,20 @@ final class JsonReader {
 
     private static final int MAX_DEPTH = 64;
 
-    private final Reader in;
-    private final char[] buffer = new char[8192];
+    /** Small, because every reply gets its own buffer and most replies are short. */
+    private static final int BUFFER_BYTES = 1024;
+
+    /** The longest literal that is certain to fit a long. */
+    private static final int MAX_INTEGER_CHARS = 18;
+
+    private final InputStream in;
+    private final byte[] buffer = new byte[BUFFER_BYTES];
     private int at;
     private int end;
     private int depth;
 
     JsonReader(InputStream in) {
-        this.in = new InputStreamReader(in, StandardCharsets.UTF_8);
+        this.in = in;
     }
 
     /** Whether another value follows before the end of the input. */
@@ -38,7 +44,7 @@ final class JsonReader {
             if (at == end && !fill()) {
                 return -1;
             }
-            char next = buffer[at];
+            int next = buffer[at] & 0xFF;
             if (next != ' ' && next != '\n' && next != '\r' && next != '\t' && next != ',' && next != ':') {
                 return next;
             }
@@ -60,7 +66,7 @@ final class JsonReader {
         if (at == end && !fill()) {
             throw new EOFException("the answer ends too early");
         }
-        return buffer[at++];
+        return (char) (buffer[at++] & 0xFF);
     }
 
     private void expect(char wanted) throws IOException {
@@ -107,23 +113,39 @@ final class JsonReader {
 
     String string() throws IOException {
         expect('"');
-        StringBuilder longer = null;
-        while (true) {
-            int from = at;
-            while (at < end && buffer[at] != '"' && buffer[at] != '\\') {
-                at++;
-            }
-            if (at < end && buffer[at] == '"' && longer == null) {
-                return new String(buffer, from, at++ - from);
-            }
-            longer = longer == null ? new StringBuilder() : longer;
-            longer.append(buffer, from, at - from);
-            char next = next();
-            if (next == '"') {
-                return longer.toString();
-            }
-            longer.append(next == '\\' ? escaped() : next);
+        int from = at;
+        skipPlainText();
+        if (at < end && buffer[at] == '"') {
+            return new String(buffer, from, at++ - from, UTF_8);
         }
+        return longString(from);
+    }
+
+    private void skipPlainText() {
+        while (at < end && buffer[at] != '"' && buffer[at] != '\\') {
+            at++;
+        }
+    }
+
+    /** Reads the rest of a string that has escapes, or continues past the buffer. */
+    private String longString(int start) throws IOException {
+        StringBuilder text = new StringBuilder();
+        // Decoded only at an escape or the end, since the buffer may end within a character.
+        ByteArrayOutputStream plain = new ByteArrayOutputStream();
+        plain.write(buffer, start, at - start);
+        for (char next = next(); next != '"'; next = next()) {
+            if (next == '\\') {
+                text.append(plain.toString(UTF_8)).append(escaped());
+                plain.reset();
+            } else {
+                int from = at - 1;
+                skipPlainText();
+                plain.write(buffer, from, at - from);
+            }
+        }
+        return text.isEmpty()
+                ? plain.toString(UTF_8)
+                : text.append(plain.toString(UTF_8)).toString();
     }
 
     private char escaped() throws IOException {
@@ -186,7 +208,9 @@ final class JsonReader {
 
     private @Nullable Object literal() throws IOException {
         StringBuilder text = new StringBuilder();
-        for (int next = peek(); next >= 0 && isOfLiteral((char) next); next = at == end && !fill() ? -1 : buffer[at]) {
+        boolean integer = true;
+        for (int next = peek(); isOfLiteral(next); next = at == end && !fill() ? -1 : buffer[at]) {
+            integer &= next == '-' || next >= '0' && next <= '9';
             text.append((char) next);
             at++;
         }
@@ -201,13 +225,13 @@ final class JsonReader {
             default:
         }
         try {
-            return literal.matches("-?[0-9]{1,18}") ? (Object) Long.valueOf(literal) : Double.valueOf(literal);
+            return integer && literal.length() <= MAX_INTEGER_CHARS ? (Object) Long.valueOf(literal) : Double.valueOf(literal);
         } catch (NumberFormatException e) {
             throw wrong("a value");
         }
     }
 
-    private static boolean isOfLiteral(char next) {
+    private static boolean isOfLiteral(int next) {
         return Character.isLetterOrDigit(next) || next == '-' || next == '+' || next == '.';
     }
 }

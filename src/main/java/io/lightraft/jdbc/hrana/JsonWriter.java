@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes Hrana's requests as JSON. */
 final class JsonWriter {
 
-    private final StringBuilder text = new StringBuilder(256);
+    private final StringBuilder text = new StringBuilder(512);
 
     /** Appends text that is already JSON. */
     JsonWriter raw(String json) {
@@ -25,17 +25,18 @@ final class JsonWriter {
             return raw("null");
         }
         text.append('"');
+        int copied = 0;
         for (int i = 0; i < string.length(); i++) {
             char c = string.charAt(i);
             if (c == '"' || c == '\\') {
-                text.append('\\').append(c);
+                text.append(string, copied, i).append('\\');
+                copied = i;
             } else if (c < ' ') {
-                text.append(c < 16 ? "\\u000" : "\\u00").append(Integer.toHexString(c));
-            } else {
-                text.append(c);
+                text.append(string, copied, i).append(c < 16 ? "\\u000" : "\\u00").append(Integer.toHexString(c));
+                copied = i + 1;
             }
         }
-        text.append('"');
+        text.append(string.substring(copied)).append('"');
         return this;
     }
 

@@ -3,7 +3,6 @@ package io.lightraft.jdbc.hrana;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.lightraft.jdbc.hrana.NodeException.Reason;
-import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -43,7 +43,7 @@ final class NodeSocket implements Closeable {
     private static final int CHECK_MILLIS = 500;
 
     private static final int BUFFER_BYTES = 16 << 10;
-    private static final int MAX_LINE_CHARS = 64 << 10;
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] [0-9]{3}");
 
     final InetSocketAddress node;
     private final ClusterAddress cluster;
@@ -54,7 +54,11 @@ final class NodeSocket implements Closeable {
      */
     private final Socket raw;
 
-    private final InputStream in;
+    private final LineInput in;
+
+    /** The end of the request line, and the headers that all requests have. */
+    private final String commonHead;
+
     private Deadline deadline = Deadline.NONE;
     private long usedNanos = System.nanoTime();
     private boolean answered = true;
@@ -67,7 +71,10 @@ final class NodeSocket implements Closeable {
         this.cluster = cluster;
         this.socket = socket;
         this.raw = raw;
-        in = new BufferedInputStream(new PatientInput(socket.getInputStream()), BUFFER_BYTES);
+        in = new LineInput(new PatientInput(socket.getInputStream()), BUFFER_BYTES);
+        commonHead = " HTTP/1.1\r\nHost: " + new ClusterAddress.Host(node.getHostString(), node.getPort())
+                + "\r\nLightraft-Client: jdbc\r\n"
+                + (cluster.authorization() == null ? "" : "Authorization: " + cluster.authorization() + "\r\n");
     }
 
     static NodeSocket connect(InetSocketAddress node, ClusterAddress cluster, Deadline deadline) throws IOException {
@@ -149,12 +156,7 @@ final class NodeSocket implements Closeable {
      */
     private HttpAnswer exchange(String method, String path, String headers, byte[] body, Deadline newDeadline)
             throws IOException {
-        String head = method + " " + path + " HTTP/1.1\r\nHost: "
-                + new ClusterAddress.Host(node.getHostString(), node.getPort())
-                + "\r\nLightraft-Client: jdbc\r\n"
-                + (cluster.authorization() == null ? "" : "Authorization: " + cluster.authorization() + "\r\n")
-                + headers + "\r\n";
-        byte[] request = head.getBytes(ISO_8859_1);
+        byte[] request = (method + " " + path + commonHead + headers + "\r\n").getBytes(ISO_8859_1);
         byte[] all = new byte[request.length + body.length];
         System.arraycopy(request, 0, all, 0, request.length);
         System.arraycopy(body, 0, all, request.length, body.length);
@@ -203,19 +205,19 @@ final class NodeSocket implements Closeable {
     }
 
     private HttpAnswer answer() throws IOException {
-        String status = line();
+        String status = in.line();
         giveUp = null;
-        if (!status.matches("HTTP/1\\.[01] [0-9]{3}.*")) {
+        if (!STATUS_LINE.matcher(status).lookingAt()) {
             throw new IOException(node + " doesn't speak HTTP. " + Advice.PORT);
         }
         boolean chunked = false;
         boolean closes = status.startsWith("HTTP/1.0");
         boolean fromLeader = false;
         long length = -1;
-        for (String line = line(); !line.isEmpty(); line = line()) {
+        for (String line = in.line(); !line.isEmpty(); line = in.line()) {
             int colon = line.indexOf(':');
-            String name = colon < 0 ? "" : line.substring(0, colon).strip();
-            String value = line.substring(colon + 1).strip();
+            String name = colon < 0 ? "" : line.substring(0, colon).trim();
+            String value = line.substring(colon + 1).trim();
             if (name.equalsIgnoreCase("Content-Length")) {
                 length = Long.parseLong(value);
             } else if (name.equalsIgnoreCase("Transfer-Encoding")) {
@@ -231,18 +233,6 @@ final class NodeSocket implements Closeable {
                 fromLeader,
                 new Body(
                         chunked, chunked ? 0 : length < 0 ? Long.MAX_VALUE : length, closes || !chunked && length < 0));
-    }
-
-    private String line() throws IOException {
-        StringBuilder line = new StringBuilder();
-        for (int next = in.read(); next != '\n'; next = in.read()) {
-            if (next < 0 || line.length() > MAX_LINE_CHARS) {
-                throw new EOFException("the node hung up");
-            } else if (next != '\r') {
-                line.append((char) next);
-            }
-        }
-        return line.toString();
     }
 
     /** Sets a new deadline for the rest of the answer. */
@@ -349,10 +339,10 @@ final class NodeSocket implements Closeable {
         }
 
         private void nextChunk() throws IOException {
-            String size = line();
-            left = Long.parseLong((size.isEmpty() ? line() : size).split(";")[0].strip(), 16);
+            String size = in.line();
+            left = Long.parseLong((size.isEmpty() ? in.line() : size).split(";")[0].strip(), 16);
             if (left == 0) {
-                while (!line().isEmpty()) {
+                while (!in.line().isEmpty()) {
                     // trailers
                 }
                 markDone();
