@@ -11,9 +11,9 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.TransactionControl.Kind;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.exc.JacksonIOException;
 
@@ -53,10 +53,11 @@ final class BatchRun implements Condition.Progress {
     }
 
     void runSteps() throws IOException {
-        new StatementQueue(stream.engine, session, stream.options::reading)
-                .runAll(IntStream.range(0, steps.size())
-                        .mapToObj(QueuedStep::new)
-                        .toList());
+        List<QueuedStep> queued = new ArrayList<>(steps.size());
+        for (int i = 0; i < steps.size(); i++) {
+            queued.add(new QueuedStep(i));
+        }
+        new StatementQueue(stream.engine, session, stream.options::reading).runAll(queued);
     }
 
     /** A step, which passes its answer on to the sink. */
@@ -86,7 +87,7 @@ final class BatchRun implements Condition.Progress {
 
         @Override
         public Dependency dependency() {
-            return new Condition.Ok(index - 1).equals(step.condition()) && isValid()
+            return step.condition() instanceof Condition.Ok ok && ok.step() == index - 1 && isValid()
                     ? Dependency.SUCCESS
                     : Dependency.ANSWER;
         }

@@ -130,7 +130,11 @@ public final class ClientStream {
 
     /** Estimates how much memory the stream takes. */
     long bytes() {
-        return OWN_BYTES + texts.values().stream().mapToLong(String::length).sum();
+        long bytes = OWN_BYTES;
+        for (String text : texts.values()) {
+            bytes += text.length();
+        }
+        return bytes;
     }
 
     /**

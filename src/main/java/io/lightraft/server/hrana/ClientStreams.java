@@ -30,6 +30,7 @@ final class ClientStreams implements AutoCloseable {
 
     private final SqlEngine engine;
     private final NodeId node;
+    private final String ownPrefix;
     private final SecureRandom random = new SecureRandom();
     /** The idle streams by baton, oldest first. */
     private final Map<String, IdleStream> kept = new LinkedHashMap<>();
@@ -42,12 +43,16 @@ final class ClientStreams implements AutoCloseable {
     ClientStreams(SqlEngine engine, NodeId node) {
         this.engine = engine;
         this.node = node;
+        ownPrefix = node + ".";
     }
 
     /** Returns the index of the node that issued a baton; null for this node, and for a missing or malformed baton. */
     @Nullable
     NodeId otherNode(@Nullable String baton) {
-        Matcher parts = BATON.matcher(baton == null ? "" : baton);
+        if (baton == null || baton.startsWith(ownPrefix)) {
+            return null;
+        }
+        Matcher parts = BATON.matcher(baton);
         NodeId named = parts.matches() ? NodeId.of(Integer.parseInt(parts.group(1))) : null;
         return node.equals(named) ? null : named;
     }
@@ -55,7 +60,7 @@ final class ClientStreams implements AutoCloseable {
     String newBaton() {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
-        return node + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+        return ownPrefix + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
     }
 
     /** Keeps a stream until a request comes with that baton. */

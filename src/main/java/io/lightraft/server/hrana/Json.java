@@ -1,5 +1,6 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.command.Column;
 import java.io.OutputStream;
 import java.util.Base64;
@@ -8,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteFeature;
@@ -46,7 +49,26 @@ final class Json {
     private Json() {}
 
     /**
-     * Parses a request body.
+     * Parses the body of a request to a stream.
+     *
+     * @throws HranaException if the body is invalid
+     */
+    static HranaRequestBody readRequest(byte[] body) {
+        HranaRequestBody batch = readBatch(body);
+        return batch != null ? batch : read(body, HranaRequestBody.class);
+    }
+
+    /** Parses a body in the driver's form, or returns null. */
+    static @Nullable HranaRequestBody readBatch(byte[] body) {
+        try (JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), body)) {
+            return BatchParser.parse(json);
+        } catch (JacksonException e) {
+            return null; // an unknown encoding
+        }
+    }
+
+    /**
+     * Parses a request body by data binding.
      *
      * @throws HranaException if the body is not JSON of that type
      */

@@ -57,7 +57,7 @@ record RequestOptions(ReadOptions reading, boolean driver) {
      */
     static @Nullable String parameter(HttpServletRequest request, String name) {
         try {
-            return request.getParameter(name);
+            return request.getQueryString() == null ? null : request.getParameter(name);
         } catch (IllegalStateException e) {
             throw new HranaException("invalid URL escape: write % itself as %25. Nothing was done.", "ARGS_INVALID");
         }

@@ -68,7 +68,7 @@ final class StreamHandler implements HttpRequestHandler {
     public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {
         try (RequestMemory.Share memory = bodies.share(ReadOptions.DEFAULT.timeout())) {
             byte[] bytes = bodies.read(request, memory);
-            HranaRequestBody body = Json.read(bytes, HranaRequestBody.class);
+            HranaRequestBody body = Json.readRequest(bytes);
             RequestOptions options = RequestOptions.of(request);
             String baton = body.baton() == null ? StreamUrl.baton(request) : body.baton();
             NodeId node = streams.otherNode(baton);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.lightraft.id.NodeId;
 import io.lightraft.node.api.DaemonThreads;
-import io.lightraft.server.hrana.request.HranaRequestBody;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,7 @@ class JsonTests {
         // Use the same kind of thread that handles requests.
         Thread thread = new DaemonThreads(NodeId.of(0), "http")
                 .newThread(() -> refusal.set(catchThrowable(
-                        () -> Json.read(body.getBytes(StandardCharsets.UTF_8), HranaRequestBody.class))));
+                        () -> Json.readRequest(body.getBytes(StandardCharsets.UTF_8)))));
         thread.start();
         thread.join();
         assertThat(refusal.get())

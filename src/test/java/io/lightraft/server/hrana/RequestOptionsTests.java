@@ -16,6 +16,7 @@ class RequestOptionsTests {
 
     private static RequestOptions of(String timeout, String level) {
         MockHttpServletRequest request = new MockHttpServletRequest("POST", "/v3/pipeline");
+        request.setQueryString("timeout=" + timeout + "&level=" + level);
         request.setParameter("timeout", timeout);
         request.setParameter("level", level);
         return RequestOptions.of(request);
