@@ -4,7 +4,6 @@ import io.lightraft.app.command.ExitCode;
 import io.lightraft.node.api.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -17,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.springframework.util.FileSystemUtils;
 
@@ -33,6 +34,8 @@ public final class TrainingRun {
 
     private static final int NODES = 2;
     private static final int CLIENTS = 8;
+    private static final List<String> TRANSACTION_MODES = List.of("DEFERRED", "IMMEDIATE", "CONCURRENT", "READONLY");
+    private static final Pattern BATON = Pattern.compile("\"baton\":(\"[^\"]*\")");
 
     private final PrintStream errors;
     private final String seconds;
@@ -95,10 +98,34 @@ public final class TrainingRun {
             do {
                 send(url + "/db/execute", "[[\"INSERT INTO t(b) VALUES(?)\", \"x\"]]");
                 send(url + "/db/query?level=linearizable", "[[\"SELECT * FROM t WHERE a = ?\", 1]]");
+                for (String mode : TRANSACTION_MODES) {
+                    transaction(url, mode);
+                }
             } while (!end.hasPassed());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Runs a transaction as the JDBC driver does, with a request for each statement. Failures train the JVM as well. */
+    private static void transaction(String url, String mode) throws IOException {
+        String insert = "INSERT INTO t(b) VALUES(?)";
+        String baton = cursor(url, "null", step("BEGIN " + mode), step("SELECT * FROM t WHERE a = ?"));
+        baton = cursor(url, baton, step(mode.equals("READONLY") ? "SELECT ?" : insert));
+        baton = cursor(url, baton, step("COMMIT"));
+        send(url + "/v3/pipeline", "{\"baton\":" + baton + ",\"requests\":[{\"type\":\"close\"}]}");
+    }
+
+    private static String step(String sql) {
+        String args = sql.contains("?") ? ",\"args\":[{\"type\":\"integer\",\"value\":\"1\"}]" : "";
+        return "{\"stmt\":{\"sql\":\"" + sql + "\"" + args + "}}";
+    }
+
+    /** Sends steps to a stream, and returns its next baton as JSON. */
+    private static String cursor(String url, String baton, String... steps) throws IOException {
+        String body = "{\"baton\":" + baton + ",\"batch\":{\"steps\":[" + String.join(",", steps) + "]}}";
+        Matcher next = BATON.matcher(send(url + "/v3/cursor", body));
+        return next.find() ? next.group(1) : "null";
     }
 
     private static String toml(Path directory, List<Integer> ports) {
@@ -124,17 +151,16 @@ public final class TrainingRun {
         }
     }
 
-    /** Sends a POST with this body, or a GET if the body is empty. */
-    private static void send(String url, String body) throws IOException {
+    /** Sends a POST with this body, or a GET if the body is empty, and returns the response. */
+    private static String send(String url, String body) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(url).toURL().openConnection();
         if (!body.isEmpty()) {
             connection.setDoOutput(true);
             connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
         }
-        // Read the whole response, so that the connection is reused.
         try (InputStream answer = connection.getInputStream()) {
-            answer.transferTo(OutputStream.nullOutputStream());
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 }
