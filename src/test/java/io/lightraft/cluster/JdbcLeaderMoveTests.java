@@ -125,6 +125,16 @@ class JdbcLeaderMoveTests {
     }
 
     @Test
+    void sendsItsLoginToTheLeader() throws Exception {
+        Connection connection = DriverManager.getConnection(url(follower, leader) + "?token=abc");
+        opened.add(connection);
+
+        runTransactionsUntilAt(leader, connection);
+
+        assertThat(leader.hasSeen("Authorization: Bearer abc")).isTrue();
+    }
+
+    @Test
     void keepsOpenResultSetsAndPreparedStatements() throws Exception {
         Connection connection = connect(follower, leader);
         PreparedStatement numbers = connection.prepareStatement(
@@ -257,10 +267,13 @@ class JdbcLeaderMoveTests {
 
     /** Opens a connection. Connections with one URL start at its hosts in turn. */
     private Connection connect(NodeProxy... hosts) throws SQLException {
-        Connection connection = DriverManager.getConnection(
-                Stream.of(hosts).map(NodeProxy::address).collect(Collectors.joining(",", "jdbc:lightraft://", "/")));
+        Connection connection = DriverManager.getConnection(url(hosts));
         opened.add(connection);
         return connection;
+    }
+
+    private static String url(NodeProxy... hosts) {
+        return Stream.of(hosts).map(NodeProxy::address).collect(Collectors.joining(",", "jdbc:lightraft://", "/"));
     }
 
     private void transferLeadershipToFollower() {
