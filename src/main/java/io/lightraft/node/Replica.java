@@ -3,6 +3,7 @@ package io.lightraft.node;
 import io.lightraft.id.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.DurationStats;
+import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaStatus;
@@ -243,6 +244,16 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     @Override
     public CompletableFuture<Long> readIndex(Duration timeout) {
         return loop.ask("readIndex", future -> core.readIndex(future, core.deadline(timeout)));
+    }
+
+    @Override
+    public CompletableFuture<Long> awaitApplied(long index, Duration timeout) {
+        return loop.ask("await applied", future -> core.reads.awaitApplied(index, future, core.deadline(timeout)));
+    }
+
+    @Override
+    public Leadership leadership() {
+        return failure == null ? core.leadership : Leadership.UNKNOWN;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.lightraft.node;
 
+import io.lightraft.id.NodeId;
+import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
@@ -94,6 +96,9 @@ public final class ReplicaCore<R> {
     private long nowMillis;
     private long nowWallMillis;
     private long tickCount;
+    /** Read by any thread. */
+    volatile Leadership leadership = Leadership.UNKNOWN;
+
     private long knownTerm;
     private long knownLeader;
     private long leaderChanges;
@@ -413,6 +418,8 @@ public final class ReplicaCore<R> {
         }
         knownTerm = raft.term();
         knownLeader = raft.leaderId();
+        leadership = new Leadership(
+                knownTerm, knownLeader == 0 ? null : NodeId.ofRaftId(knownLeader), knownLeader == raft.id());
         proposals.leaderIs(knownTerm, knownLeader);
         reads.askAnew();
         readiness.leaderChanged(knownLeader != 0);

@@ -1,8 +1,11 @@
 package io.lightraft.node;
 
 import io.lightraft.node.api.WriteLock;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 
 /** A write lock that nobody else competes for. */
 public final class FreeLock<R> implements WriteLock<R> {
@@ -10,9 +13,19 @@ public final class FreeLock<R> implements WriteLock<R> {
     private final Function<byte[], CompletableFuture<R>> log;
     private volatile boolean over;
 
+    private final LongSupplier lastIndex;
+
     /** @param log where commands are appended */
-    public FreeLock(Function<byte[], CompletableFuture<R>> log) {
+    public FreeLock(Function<byte[], CompletableFuture<R>> log, LongSupplier lastIndex) {
         this.log = log;
+        this.lastIndex = lastIndex;
+    }
+
+    @Override
+    public List<CompletableFuture<R>> appendAll(List<LongFunction<byte[]>> commands) {
+        return commands.stream()
+                .map(command -> append(command.apply(lastIndex.getAsLong()), true))
+                .toList();
     }
 
     @Override

@@ -99,7 +99,8 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
 
     @Override
     public CompletableFuture<WriteLock<List<StatementResult>>> lockWrites(Duration timeout) {
-        return othersWrite.thenApply(done -> lastLock = new FreeLock<>(command -> propose(command, timeout)));
+        return othersWrite.thenApply(
+                done -> lastLock = new FreeLock<>(command -> propose(command, timeout), machine::appliedIndex));
     }
 
     @Override

@@ -48,7 +48,22 @@ public interface Replicator<R> {
         return CompletableFuture.failedFuture(new ReplicaException.Rejected("there is no write lock here"));
     }
 
+    /**
+     * Completes when this node has applied the entry at an index. Unlike {@link #readIndex}, it needs no leader.
+     *
+     * @param index of an entry that is known to be committed
+     */
+    default CompletableFuture<Long> awaitApplied(long index, Duration timeout) {
+        return readIndex(timeout);
+    }
+
     ReplicaStatus status();
+
+    /** Returns who leads. Unlike {@link #status}, it is cheap enough to call for every statement. */
+    default Leadership leadership() {
+        ReplicaStatus status = status();
+        return new Leadership(status.term(), status.leaderId(), status.role() == NodeRole.LEADER);
+    }
 
     /**
      * Returns why this node is in quarantine (its state is wrong, or it can't apply an entry), or null if it is not.

@@ -1,6 +1,8 @@
 package io.lightraft.node.api;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 
 /**
  * The lock that an interactive transaction holds on the leader. Until it is released, the leader appends no other
@@ -26,6 +28,14 @@ public interface WriteLock<R> {
      *     held; {@link ReplicaException.NoLeader} when the lock had ended, or another leader has overwritten the entry
      */
     CompletableFuture<R> append(byte[] command, boolean last);
+
+    /**
+     * Appends several commands as consecutive entries, all or none of them, and releases the lock.
+     *
+     * @param commands each makes its command from the index of the entry before it, on the replica's thread
+     * @return for each command, what {@link #append} returns
+     */
+    List<CompletableFuture<R>> appendAll(List<LongFunction<byte[]>> commands);
 
     /** Whether others wait for the lock. */
     boolean isContended();

@@ -8,6 +8,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends the commands of the write lock's holder to the leader's log, and finds out their fate. An entry is identified
@@ -16,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
  */
 final class LockedAppends<R> implements QueuedWriteLock.Owner<R> {
 
-    /** The proposal number in these entries' headers. Real proposals count from 1, so none has it. */
-    private static final long NUMBER = 0;
+    /** The highest proposal number in these entries' headers. Real proposals count from 1, so none is mistaken. */
+    private static final long LAST_NUMBER = 0;
 
     private final UUID incarnation;
     private final Raft raft;
@@ -36,26 +39,45 @@ final class LockedAppends<R> implements QueuedWriteLock.Owner<R> {
     }
 
     @Override
-    public void append(QueuedWriteLock<R> lock, byte[] command, boolean last, CompletableFuture<R> result) {
-        ReplicaException refusal = ProposalOrigin.tooLong(command);
+    public void append(
+            QueuedWriteLock<R> lock,
+            List<LongFunction<byte[]>> commands,
+            boolean last,
+            List<CompletableFuture<R>> results) {
+        long previous = raft.lastIndex();
+        ReplicaException refusal = tryAppend(
+                lock,
+                IntStream.range(0, commands.size())
+                        .mapToObj(i -> commands.get(i).apply(previous + i))
+                        .toList());
         if (refusal != null) {
-            result.completeExceptionally(refusal);
+            results.forEach(result -> result.completeExceptionally(refusal));
             return;
         }
-        if (!queue.isHeld(lock)) {
-            result.completeExceptionally(new ReplicaException.NoLeader(
-                    "the transaction was rolled back: it had lost the right to write. Begin it again."));
-            return;
+        for (int i = 0; i < results.size(); i++) {
+            open.add(new WaitingAppend<>(previous + 1 + i, lock.term(), results.get(i)));
         }
-        ProposalReply reply = appender.append(incarnation, NUMBER, List.of(command));
-        if (reply != ProposalReply.APPENDED) {
-            result.completeExceptionally(new ReplicaException.Busy(ProposalOrigin.whyRefused(reply, raft.id())));
-            return;
-        }
-        open.add(new WaitingAppend<>(raft.lastIndex(), lock.term(), result));
         if (last) {
             queue.releaseOnceApplied(lock);
         }
+    }
+
+    /** Returns why nothing was appended, or null if everything was. */
+    private @Nullable ReplicaException tryAppend(QueuedWriteLock<R> lock, List<byte[]> commands) {
+        for (byte[] command : commands) {
+            ReplicaException refusal = ProposalOrigin.tooLong(command);
+            if (refusal != null) {
+                return refusal;
+            }
+        }
+        if (!queue.isHeld(lock)) {
+            return new ReplicaException.NoLeader(
+                    "the transaction was rolled back: it had lost the right to write. Begin it again.");
+        }
+        ProposalReply reply = appender.append(incarnation, LAST_NUMBER - commands.size() + 1, commands);
+        return reply == ProposalReply.APPENDED
+                ? null
+                : new ReplicaException.Busy(ProposalOrigin.whyRefused(reply, raft.id()));
     }
 
     @Override

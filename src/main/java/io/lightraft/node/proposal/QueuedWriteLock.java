@@ -2,8 +2,10 @@ package io.lightraft.node.proposal;
 
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.WriteLock;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /**
  * A write lock that waits in the {@link WriteQueue} or was granted. Any thread may call it; the raft loop does the
@@ -18,7 +20,11 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
 
     /** Carries out the lock's operations. Called on the raft loop. */
     interface Owner<R> {
-        void append(QueuedWriteLock<R> lock, byte[] command, boolean last, CompletableFuture<R> result);
+        void append(
+                QueuedWriteLock<R> lock,
+                List<LongFunction<byte[]>> commands,
+                boolean last,
+                List<CompletableFuture<R>> results);
 
         void release(QueuedWriteLock<R> lock);
     }
@@ -77,7 +83,23 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
 
     @Override
     public CompletableFuture<R> append(byte[] command, boolean last) {
-        return loop.ask("append under the write lock", result -> owner.append(this, command, last, result));
+        return append(List.of(previous -> command), last).get(0);
+    }
+
+    @Override
+    public List<CompletableFuture<R>> appendAll(List<LongFunction<byte[]>> commands) {
+        return append(commands, true);
+    }
+
+    private List<CompletableFuture<R>> append(List<LongFunction<byte[]>> commands, boolean last) {
+        List<CompletableFuture<R>> results =
+                commands.stream().map(command -> new CompletableFuture<R>()).toList();
+        loop.ask("append under the write lock", ignored -> owner.append(this, commands, last, results))
+                .exceptionally(stopped -> {
+                    results.forEach(result -> result.completeExceptionally(stopped));
+                    return null;
+                });
+        return results;
     }
 
     @Override

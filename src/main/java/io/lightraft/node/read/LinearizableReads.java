@@ -86,6 +86,14 @@ public final class LinearizableReads {
         waiting.add(new Waiter(future, deadline));
     }
 
+    /** Completes the future once the entry at an index is applied. */
+    public void awaitApplied(long index, CompletableFuture<Long> future, LoopDeadline deadline) {
+        Waiter waiter = new Waiter(future, deadline);
+        waiter.index = index;
+        untilApplied.add(waiter);
+        applied(appliedIndex);
+    }
+
     /** Starts a round for all waiting reads, unless one is running. */
     public void flush() {
         if (round == null && !waiting.isEmpty()) {
