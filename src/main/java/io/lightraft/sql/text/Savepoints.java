@@ -35,9 +35,9 @@ public final class Savepoints<S extends @Nullable Object> {
     public S follow(TransactionControl control, S now) {
         int undone = switch (control.kind()) {
             // BEGIN rolls back an earlier transaction that was lost and never ended.
-            case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY, ROLLBACK -> 0;
+            case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY, BEGIN_CONCURRENT, ROLLBACK -> 0;
             case ROLLBACK_TO -> last(control.savepoint());
-            case SAVEPOINT, RELEASE, COMMIT, NONE -> -1;
+            case SAVEPOINT, RELEASE, COMMIT, SET_CONCURRENT, NONE -> -1;
         };
         S state = undone < 0 || isEmpty() ? now : states.get(undone);
         follow(control);
@@ -52,7 +52,7 @@ public final class Savepoints<S extends @Nullable Object> {
     public void follow(TransactionControl control) {
         int at = last(control.savepoint());
         switch (control.kind()) {
-            case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY -> {
+            case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY, BEGIN_CONCURRENT -> {
                 names.clear();
                 names.add(null);
             }
@@ -62,7 +62,7 @@ public final class Savepoints<S extends @Nullable Object> {
             case ROLLBACK_TO ->
                 names.subList(at < 0 ? names.size() : at + 1, names.size()).clear();
             case COMMIT, ROLLBACK -> names.clear();
-            case NONE -> {}
+            case SET_CONCURRENT, NONE -> {}
         }
     }
 

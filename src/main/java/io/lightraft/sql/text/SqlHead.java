@@ -82,6 +82,10 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
         return WRITES_ROWS.contains(verb);
     }
 
+    public boolean inserts() {
+        return verb.equals("INSERT") || verb.equals("REPLACE");
+    }
+
     /** Whether the statement changes the schema or the query planner's statistics. */
     public boolean changesSchema() {
         return CHANGES_SCHEMA.contains(verb)

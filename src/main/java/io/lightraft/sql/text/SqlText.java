@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusal why a {@link Kind#REFUSED} statement is refused; otherwise empty
  * @param code the error code of the refusal
  * @param sizeBound an upper bound for the {@link QuerySize}, from the text alone
+ * @param lock what its FOR UPDATE asks for; that clause is no longer in {@code sql}
  */
 public record SqlText(
         String sql,
@@ -31,7 +32,8 @@ public record SqlText(
         boolean on,
         String refusal,
         int code,
-        double sizeBound) {
+        double sizeBound,
+        LockingClause.Lock lock) {
 
     public enum Kind {
         /** Goes through the log. */
@@ -73,14 +75,34 @@ public record SqlText(
     }
 
     private static SqlText of(String sql, Kind kind, SqlHead head) {
-        return new SqlText(sql, kind, head, TransactionControl.NOTHING, null, false, "", 0, QuerySize.atMost(sql));
+        return new SqlText(
+                sql,
+                kind,
+                head,
+                TransactionControl.NOTHING,
+                null,
+                false,
+                "",
+                0,
+                QuerySize.atMost(sql),
+                LockingClause.Lock.NONE);
     }
 
     static SqlText setting(Setting setting, boolean on) {
         // query_only is handled at the session's node. Setting it on a node's writer would stop that node from writing.
         String value = setting == Setting.QUERY_ONLY ? "" : " = " + (on ? 1 : 0);
         String sql = "PRAGMA " + setting.pragma() + value;
-        return new SqlText(sql, Kind.SETTING, SqlHead.of(sql), TransactionControl.NOTHING, setting, on, "", 0, 0);
+        return new SqlText(
+                sql,
+                Kind.SETTING,
+                SqlHead.of(sql),
+                TransactionControl.NOTHING,
+                setting,
+                on,
+                "",
+                0,
+                0,
+                LockingClause.Lock.NONE);
     }
 
     /** Creates a statement that Lightraft refuses, although SQLite would run it. */
@@ -89,7 +111,17 @@ public record SqlText(
     }
 
     public static SqlText refused(String sql, int code, String why) {
-        return new SqlText(sql, Kind.REFUSED, SqlHead.of(sql), TransactionControl.NOTHING, null, false, why, code, 0);
+        return new SqlText(
+                sql,
+                Kind.REFUSED,
+                SqlHead.of(sql),
+                TransactionControl.NOTHING,
+                null,
+                false,
+                why,
+                code,
+                0,
+                LockingClause.Lock.NONE);
     }
 
     /** The text to show to people. */
@@ -141,10 +173,18 @@ public record SqlText(
             return refused(given, "_lightraft_registry is closed, in texts as well; give the value as a parameter");
         }
         if (!control.isNone()) {
-            return new SqlText(given, Kind.CONTROL, head, control, null, false, "", 0, 0);
+            return new SqlText(given, Kind.CONTROL, head, control, null, false, "", 0, 0, LockingClause.Lock.NONE);
         }
         Token nodeDependent = special ? TableNames.find(given, NODE_DEPENDENT) : null;
-        return classify(VisibleSchema.rewrite(given), head, nodeDependent);
+        LockingClause clause = LockingClause.of(given, head);
+        return classify(VisibleSchema.rewrite(clause.rest()), head, nodeDependent)
+                .with(clause.lock());
+    }
+
+    private SqlText with(LockingClause.Lock wanted) {
+        return wanted == lock || kind == Kind.REFUSED
+                ? this
+                : new SqlText(sql, kind, head, control, setting, on, refusal, code, sizeBound, wanted);
     }
 
     /**

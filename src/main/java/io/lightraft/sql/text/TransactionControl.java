@@ -23,6 +23,10 @@ public record TransactionControl(Kind kind, String text) {
         BEGIN("BEGIN( DEFERRED)?" + TRANSACTION),
         /** Begins a transaction that takes the write lock at once. */
         BEGIN_IMMEDIATE("BEGIN (IMMEDIATE|EXCLUSIVE)" + TRANSACTION),
+        /** Begins a transaction that writes without the write lock, and is checked when it commits. */
+        BEGIN_CONCURRENT("BEGIN CONCURRENT" + TRANSACTION),
+        /** Makes the open transaction concurrent, and releases its write lock. */
+        SET_CONCURRENT("SET TRANSACTION CONCURRENT"),
         COMMIT("(COMMIT|END)" + TRANSACTION),
         ROLLBACK("ROLLBACK" + TRANSACTION),
         SAVEPOINT("SAVEPOINT " + NAME),
@@ -44,7 +48,7 @@ public record TransactionControl(Kind kind, String text) {
 
     static final TransactionControl NOTHING = new TransactionControl(Kind.NONE, "");
 
-    private static final Pattern FIRST_WORDS = Pattern.compile("BEGIN|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE");
+    private static final Pattern FIRST_WORDS = Pattern.compile("BEGIN|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE|SET");
 
     public static TransactionControl parse(String sql) {
         Token first = new SqlLexer(sql).next();
@@ -92,7 +96,10 @@ public record TransactionControl(Kind kind, String text) {
     }
 
     public boolean isBegin() {
-        return kind == Kind.BEGIN || kind == Kind.BEGIN_IMMEDIATE || kind == Kind.BEGIN_READONLY;
+        return kind == Kind.BEGIN
+                || kind == Kind.BEGIN_IMMEDIATE
+                || kind == Kind.BEGIN_READONLY
+                || kind == Kind.BEGIN_CONCURRENT;
     }
 
     public boolean isNone() {
