@@ -13,9 +13,17 @@ public record Rules(int version) {
      * The newest rules. Their version is also the newest format of commands and of Lightraft's own tables. They may be
      * extended until a release ships them.
      */
-    public static final Rules NEWEST = new Rules(4);
+    public static final Rules NEWEST = new Rules(5);
 
     public boolean areAtLeast(int wanted) {
         return version >= wanted;
+    }
+
+    /**
+     * Whether transactions may be committed in groups, each based on the entry before it. That needs a transaction that
+     * did not commit to leave {@code last_sql_index} alone, so that the later ones of its group fail too.
+     */
+    public boolean allowGroupCommit() {
+        return areAtLeast(5);
     }
 }

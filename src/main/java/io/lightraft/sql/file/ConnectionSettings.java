@@ -20,6 +20,7 @@ public final class ConnectionSettings {
     private static final String WITHOUT_EFFECT = "PRAGMA taken = 0";
 
     private final Connection connection;
+    private final Runnable onChange;
     private @Nullable Settings known;
     private boolean sensitive;
     private boolean needsReopen;
@@ -27,7 +28,13 @@ public final class ConnectionSettings {
     private @Nullable String refusal;
 
     public ConnectionSettings(Connection connection) {
+        this(connection, () -> {});
+    }
+
+    /** @param onChange runs before any setting may change */
+    ConnectionSettings(Connection connection, Runnable onChange) {
         this.connection = connection;
+        this.onChange = onChange;
     }
 
     public void use(Settings wanted) throws SQLException {
@@ -35,7 +42,7 @@ public final class ConnectionSettings {
         if (wanted.equals(before)) {
             return;
         }
-        known = null;
+        forget();
         for (Setting setting : Setting.values()) {
             // With query_only on its writer, a node could no longer apply entries.
             boolean fits = setting != Setting.QUERY_ONLY || connection.isReadOnly();
@@ -86,6 +93,12 @@ public final class ConnectionSettings {
      */
     public void forget() {
         known = null;
+        onChange.run();
+    }
+
+    /** Whether the connection still has the settings last given to {@link #use}, and keeps them after a COMMIT. */
+    public boolean areUnchanged() {
+        return known != null;
     }
 
     /**

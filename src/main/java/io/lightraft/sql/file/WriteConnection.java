@@ -4,9 +4,11 @@ import io.lightraft.sql.command.SqlErrors;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteUpdateListener;
 
 /**
  * A connection that writes: the apply worker's, or that of an interactive transaction. Its transactions are begun here,
@@ -19,6 +21,7 @@ public final class WriteConnection implements AutoCloseable {
     private final JdbcTemplate jdbc;
     private final ConnectionSettings settings;
     private final PreparedStatements prepared;
+    private final StatementCache cache = new StatementCache();
     private ClusterLimits limits;
     private boolean worn;
 
@@ -26,7 +29,7 @@ public final class WriteConnection implements AutoCloseable {
         this.file = file;
         connection = SqliteConnections.openWriter(file, limits);
         jdbc = SqliteConnections.jdbc(connection);
-        settings = new ConnectionSettings(connection);
+        settings = new ConnectionSettings(connection, cache::clear);
         prepared = new PreparedStatements(connection);
         this.limits = limits;
     }
@@ -45,11 +48,16 @@ public final class WriteConnection implements AutoCloseable {
 
     public void use(ClusterLimits newLimits) throws SQLException {
         limits = newLimits;
+        cache.clear();
         SqliteConnections.limit(connection, limits);
     }
 
     public ConnectionSettings settings() {
         return settings;
+    }
+
+    public StatementCache cache() {
+        return cache;
     }
 
     /** Whether this connection plans statements differently from a fresh one. If so, close it after its transaction. */
@@ -60,6 +68,15 @@ public final class WriteConnection implements AutoCloseable {
     /** Marks the connection as planning statements differently from a fresh one; see {@link #needsReopen}. */
     public void markForReopen() {
         worn = true;
+    }
+
+    /** Tells a listener the table and rowid of each row that is inserted or updated. It must not run SQL. */
+    public void onRowWritten(ObjLongConsumer<String> listener) {
+        connection.addUpdateListener((type, schema, table, rowid) -> {
+            if (type != SQLiteUpdateListener.Type.DELETE && schema.equals("main")) {
+                listener.accept(table, rowid);
+            }
+        });
     }
 
     public JdbcTemplate jdbc() {

@@ -37,6 +37,7 @@ public final class DateFunctions implements AutoCloseable {
     private final BuiltInFunctions builtIn = new BuiltInFunctions();
     private final Rules rules;
     private long clockMillis;
+    private long clockReads;
     private @Nullable String now;
 
     private DateFunctions(Rules rules) {
@@ -69,7 +70,7 @@ public final class DateFunctions implements AutoCloseable {
     private void define(SQLiteConnection connection, int modifiers) throws SQLException {
         for (DateFunction.Kind kind : DateFunction.Kind.values()) {
             int arguments = modifiers == ANY_COUNT ? ANY_COUNT : kind.timeAt() + 1 + modifiers;
-            new DateFunction(kind, () -> clockMillis, given -> uncommon(kind, given.all()))
+            new DateFunction(kind, this::clockMillis, given -> uncommon(kind, given.all()))
                     .define(connection, arguments, OverridingFunction.DETERMINISTIC);
         }
     }
@@ -80,8 +81,19 @@ public final class DateFunctions implements AutoCloseable {
         now = null;
     }
 
+    private long clockMillis() {
+        clockReads++;
+        return clockMillis;
+    }
+
+    /** How often a function has asked for the current time. */
+    long clockReads() {
+        return clockReads;
+    }
+
     /** Returns the current time as {@code YYYY-MM-DD HH:MM:SS.SSS}. */
     String now() {
+        clockReads++;
         if (now == null) {
             now = TO_MILLIS.format(Instant.ofEpochMilli(clockMillis).atOffset(ZoneOffset.UTC));
         }

@@ -51,6 +51,11 @@ public final class DeterministicFunctions implements AutoCloseable {
         random = new SplitMix64(rules.areAtLeast(4) ? SplitMix64.mix(start) : start);
     }
 
+    /** How often a function has asked for the current time. The planner does, if it has statistics of values. */
+    public long clockReads() {
+        return dates.clockReads();
+    }
+
     private byte[] randomBlob(OverridingFunction.Arguments arguments) throws SQLException {
         // Before version 4 of the rules, any text argument counted as 1.
         boolean counts = rules.areAtLeast(4) || arguments.get(0) instanceof Number;

@@ -1,6 +1,7 @@
 package io.lightraft.sql.function;
 
 import java.sql.SQLException;
+import java.util.function.BooleanSupplier;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 
@@ -21,6 +22,7 @@ public final class StepBudget extends ProgressHandler {
 
     private long left;
     private boolean counting;
+    private BooleanSupplier stop = () -> false;
 
     public void attach(SQLiteConnection connection) throws SQLException {
         setHandler(connection, STRIDE, this);
@@ -41,6 +43,11 @@ public final class StepBudget extends ProgressHandler {
         counting = on;
     }
 
+    /** Interrupts counted statements once a condition holds. Not for entries: it may differ between nodes. */
+    public void stopWhen(BooleanSupplier condition) {
+        stop = condition;
+    }
+
     public boolean exceeded() {
         return left < 0;
     }
@@ -50,6 +57,6 @@ public final class StepBudget extends ProgressHandler {
         if (counting) {
             left -= STRIDE;
         }
-        return counting && left < 0 ? 1 : 0;
+        return counting && (left < 0 || stop.getAsBoolean()) ? 1 : 0;
     }
 }

@@ -13,6 +13,7 @@ import io.lightraft.sql.state.EntryRunner.DecodedEntry;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -116,14 +117,19 @@ final class BatchApplier {
 
     private boolean needsOwnTransaction(DecodedEntry work) {
         Command command = work.command();
-        if (command instanceof Command.Write) {
+        if (command instanceof Command.Write
+                || command instanceof Command.Transaction && !work.heads().isEmpty()) {
             return database.hasDeferredKeys()
                     || settings(work).has(Setting.DEFER_FOREIGN_KEYS)
-                    || work.heads().stream()
-                            .anyMatch(
-                                    head -> head.changesSchema() || head.verb().equals("PRAGMA"));
+                    || work.heads().stream().anyMatch(BatchApplier::affectsLaterEntries);
         }
         return command != null && !(command instanceof Command.Part);
+    }
+
+    private static boolean affectsLaterEntries(SqlHead head) {
+        return head.changesSchema()
+                || head.verb().equals("PRAGMA")
+                || CommandExecutor.OF_SAVEPOINTS.contains(head.verb());
     }
 
     private void afterOwnTransaction(DecodedEntry work) throws SQLException {
@@ -177,9 +183,13 @@ final class BatchApplier {
             for (DecodedEntry work : batch) {
                 applying = work.entry().index();
                 CommandExecutor.CommandOutcome outcome = entries.execute(work, next);
-                if (outcome != null && outcome.is(Replay.CONFLICT)) {
+                boolean conflict = outcome != null && outcome.is(Replay.CONFLICT);
+                if (batch.size() > 1 && (conflict || changedPlanning(work))) {
                     database.writer().rollback();
-                    begin(work); // such an entry is always alone in its batch
+                    return null;
+                } else if (conflict) {
+                    database.writer().rollback();
+                    begin(work);
                 }
                 if (work.parts() != null) {
                     CommandParts.remove(database.writer(), work.parts());
@@ -187,7 +197,7 @@ final class BatchApplier {
                 if (work.givenUp()) {
                     entries.refuseFromNowOn(work);
                 }
-                next = entries.after(next, work.entry(), outcome);
+                next = entries.after(next, work, outcome);
                 states.add(next);
                 done.add(outcome == null ? null : outcome.results());
             }
@@ -212,12 +222,18 @@ final class BatchApplier {
         return done;
     }
 
+    /** Whether a transaction has left the connection so that later entries would be planned differently. */
+    private boolean changedPlanning(DecodedEntry work) {
+        return work.command() instanceof Command.Transaction
+                && database.writer().needsReopen();
+    }
+
     /** Replaces the whole database with a loaded one. Like {@link #transaction}, returns null if it was refused. */
     private @Nullable List<List<StatementResult>> load(DecodedEntry work, Command.Load load) throws SQLException {
         applying = work.entry().index();
         List<StatementResult> done = List.of(StatementResult.NOTHING);
         AppliedState before = database.state();
-        AppliedState next = entries.after(before, work.entry(), CommandExecutor.CommandOutcome.of(done, before));
+        AppliedState next = entries.after(before, work, CommandExecutor.CommandOutcome.of(done, before));
         StatementResult.Failed refusal = new LoadedDatabase(database, load)
                 .replacePresent(next, work.parts() == null ? null : work.parts().command());
         if (refusal != null) {

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
@@ -37,7 +38,7 @@ public final class CommandExecutor implements AutoCloseable {
     private static final String SAVEPOINT = "SAVEPOINT _lightraft_entry";
     static final String ROLLBACK_TO = "ROLLBACK TO _lightraft_entry";
     private static final String RELEASE = "RELEASE _lightraft_entry";
-    private static final Set<String> OF_SAVEPOINTS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
+    static final Set<String> OF_SAVEPOINTS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
 
     static final StatementResult.Failed SEQUENCE_EXHAUSTED =
             new StatementResult.Failed(SqlErrors.ERROR, "an AUTOINCREMENT key has no number left");
@@ -63,12 +64,16 @@ public final class CommandExecutor implements AutoCloseable {
         rebuild = new TableRebuild(writer, counts);
     }
 
-    /** The results of a command, and the values that its session sees afterwards. */
-    record CommandOutcome(List<StatementResult> results, long lastInsertRowid, long rowsAffected) {
+    /**
+     * The results of a command, and the values that its session sees afterwards.
+     *
+     * @param ran whether its statements ran now, and their changes are kept
+     */
+    record CommandOutcome(List<StatementResult> results, long lastInsertRowid, long rowsAffected, boolean ran) {
 
         /** The outcome of a command that leaves the session as it was. */
         static CommandOutcome of(List<StatementResult> results, AppliedState from) {
-            return new CommandOutcome(results, from.lastInsertRowid(), from.rowsAffected());
+            return new CommandOutcome(results, from.lastInsertRowid(), from.rowsAffected(), false);
         }
 
         /**
@@ -150,7 +155,7 @@ public final class CommandExecutor implements AutoCloseable {
         if (atomic) {
             counts.runSavepointStatement(RELEASE);
         }
-        return new CommandOutcome(results, counts.rowid(), counts.rowsAffected());
+        return new CommandOutcome(results, counts.rowid(), counts.rowsAffected(), true);
     }
 
     /** Begins a transaction whose statements arrive one at a time. Its work is not limited. */
@@ -161,6 +166,11 @@ public final class CommandExecutor implements AutoCloseable {
         changedSchema = false;
         keysOff = false;
         counts.begin(rowid != null ? rowid : previousRowid, session.changes(), 0);
+    }
+
+    /** Makes statements throw SQLITE_INTERRUPT once a condition holds. */
+    public void stopWhen(BooleanSupplier condition) {
+        runner.stopWhen(condition);
     }
 
     /** Runs a read-only statement, after {@link #start}. */

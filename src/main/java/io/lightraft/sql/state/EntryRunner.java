@@ -8,6 +8,7 @@ import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
@@ -37,6 +38,7 @@ final class EntryRunner {
             SqlErrors.NOT_DONE, "nothing more of the write came for an hour, and it was dropped. Send it again.");
 
     private static final int KNOWS_REFUSED_STATEMENTS = 4;
+    private static final int MAX_SHORT_TRANSACTION = 1_000;
 
     private final OpenDatabase database;
 
@@ -48,7 +50,7 @@ final class EntryRunner {
      * An entry, its decoded command, and what earlier attempts to apply it have found.
      *
      * @param command null if there is nothing to run
-     * @param heads the head of each statement, if the command is a {@link Command.Write}
+     * @param heads the head of each statement, if the command is a {@link Command.Write} or a short transaction
      * @param parts the parts that the command was assembled from; null if it came in one piece
      * @param lost the statements known to roll back the transaction, as in {@link CommandExecutor#execute}
      * @param recounted whether its steps are being counted again, on a connection without earlier prepared statements
@@ -70,11 +72,12 @@ final class EntryRunner {
         }
 
         private static List<SqlHead> heads(@Nullable Command command) {
-            return command instanceof Command.Write write
-                    ? write.statements().stream()
-                            .map(statement -> SqlHead.of(statement.sql()))
-                            .toList()
-                    : List.of();
+            boolean isShort = command instanceof Command.Transaction some && some.statements() instanceof List;
+            List<SqlHead> heads = new ArrayList<>();
+            if (command instanceof Command.Write || command instanceof Command.Transaction && isShort) {
+                command.forEachStatement(statement -> heads.add(SqlHead.of(statement.sql())));
+            }
+            return heads;
         }
     }
 
@@ -101,10 +104,21 @@ final class EntryRunner {
                                 + ", which this release does not know (it knows " + Rules.NEWEST.version()
                                 + "); start a newer release");
             }
-            return new DecodedEntry(entry, command, null);
+            return new DecodedEntry(entry, withStatements(command), null);
         } catch (IllegalArgumentException e) {
             throw new UnappliableEntryException(entry.index(), String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Decodes the statements of a short transaction, which are otherwise decoded each time they are read. */
+    private static Command withStatements(Command command) {
+        if (!(command instanceof Command.Transaction lazy) || lazy.count() > MAX_SHORT_TRANSACTION) {
+            return command;
+        }
+        List<RecordedStatement> statements = new ArrayList<>(lazy.count());
+        lazy.statements().forEach(statements::add);
+        return new Command.Transaction(
+                lazy.session(), lazy.key(), lazy.base(), lazy.digest(), lazy.count(), statements);
     }
 
     /**
@@ -170,7 +184,7 @@ final class EntryRunner {
         }
         CommandOutcome outcome = work.refused().isEmpty()
                 ? runCommand(work, command, header, from, clockMillis)
-                : new CommandOutcome(work.refused(), from.lastInsertRowid(), 0);
+                : new CommandOutcome(work.refused(), from.lastInsertRowid(), 0, false);
         if (key != null && !outcome.is(StatementRunner.TOO_HEAVY) && !outcome.is(Replay.CONFLICT)) {
             boolean atomic = !(command instanceof Command.Write write) || write.mode() == Command.Mode.ATOMIC;
             database.keys().remember(key, outcome.results(), atomic, clockMillis);
@@ -233,12 +247,17 @@ final class EntryRunner {
     }
 
     /** The state after an entry. */
-    AppliedState after(AppliedState before, CommittedEntry entry, @Nullable CommandOutcome outcome) {
+    AppliedState after(AppliedState before, DecodedEntry work, @Nullable CommandOutcome outcome) {
+        CommittedEntry entry = work.entry();
         if (entry.index() != before.index() + 1) {
             throw new NodeFault("the entry at index " + entry.index() + " does not follow on index " + before.index());
         }
         EntryHeader header = entry.header();
         CommandOutcome after = outcome != null ? outcome : CommandOutcome.of(List.of(), before);
+        boolean ran =
+                work.command() instanceof Command.Transaction && new Rules(database.rulesVersion()).allowGroupCommit()
+                        ? after.ran()
+                        : !after.results().isEmpty();
         return new AppliedState(
                 entry.index(),
                 entry.term(),
@@ -248,7 +267,7 @@ final class EntryRunner {
                         : database.keys().advance(before.logClockMillis(), header.clockMillis()),
                 after.lastInsertRowid(),
                 after.rowsAffected(),
-                after.results().isEmpty() ? before.lastSqlIndex() : entry.index(),
+                ran ? entry.index() : before.lastSqlIndex(),
                 outcome == null && !database.skips(entry.index())
                         ? before.runningHash()
                         : RunningHash.fold(before.runningHash(), entry.index(), after.results()));

@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.ObjLongConsumer;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.support.JdbcUtils;
 
@@ -44,11 +45,12 @@ final class OpenDatabase {
     private volatile int rulesVersion;
     private volatile Map<String, String> registry = Map.of();
     private volatile WriteConnection writer;
+    private volatile ObjLongConsumer<String> onRowWritten = (table, rowid) -> {};
     private CommandExecutor executor;
     private IdempotencyStore keys;
-    private AppliedState state;
+    private volatile AppliedState state;
     private volatile Set<Long> skips;
-    private boolean deferredKeys;
+    private volatile boolean deferredKeys;
     private boolean virtualTables;
 
     private OpenDatabase(WriteConnection first) throws SQLException {
@@ -80,6 +82,7 @@ final class OpenDatabase {
         limits = InternalTables.readLimits(writer.jdbc());
         writer.use(limits);
         executor = new CommandExecutor(writer);
+        writer.onRowWritten((table, rowid) -> onRowWritten.accept(table, rowid));
         keys = new IdempotencyStore(writer);
         state = InternalTables.readState(writer.jdbc());
         skips = new HashSet<>(writer.jdbc().queryForList("SELECT entry_index FROM _lightraft_skips", Long.class));
@@ -197,6 +200,10 @@ final class OpenDatabase {
                 writer.number("SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE instr(lower(sql), 'deferred') > 0)") > 0;
         virtualTables =
                 writer.number("SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE type = 'table' AND rootpage = 0)") > 0;
+    }
+
+    void onRowWritten(ObjLongConsumer<String> listener) {
+        onRowWritten = listener;
     }
 
     /** Registers another user of the file, to be suspended while the file is replaced. */

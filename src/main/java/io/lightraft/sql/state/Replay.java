@@ -57,7 +57,7 @@ public final class Replay {
         StatementResult.Changed last = executor.counted();
         return digest == transaction.digest()
                 ? new CommandExecutor.CommandOutcome(
-                        keepsAll ? results : List.of(last), last.lastInsertRowid(), last.rowsAffected())
+                        keepsAll ? results : List.of(last), last.lastInsertRowid(), last.rowsAffected(), true)
                 : conflict;
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds a name for a table's rowid. Any table may have a column called rowid, which then hides the real one. */
 public final class Rowids {
 
-    private static final List<String> ALIASES = List.of("rowid", "_rowid_", "oid");
+    public static final List<String> ALIASES = List.of("rowid", "_rowid_", "oid");
 
     /** Lists the columns, and whether each is the rowid: that is the only primary key without an index. */
     private static final String COLUMNS = "SELECT name, pk AND NOT EXISTS(SELECT 1 FROM pragma_index_list(?1, ?2)"

@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.springframework.dao.DataAccessException;
 
@@ -89,6 +90,24 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
                 database::rulesVersion,
                 version -> CommandCodec.encode(new Command.RaiseRules(version)),
                 () -> InternalTables.isIncomplete(database.lineage()));
+    }
+
+    /** Returns the index of the last entry that is applied to the file. Thread-safe. */
+    public long appliedIndex() {
+        return database.state().index();
+    }
+
+    /**
+     * Whether several transactions can be checked together and then be sure to commit. A deferred key is only checked
+     * when the entry is applied. Thread-safe.
+     */
+    public boolean allowsGroupCommit() {
+        return new Rules(database.rulesVersion()).allowGroupCommit() && !database.hasDeferredKeys();
+    }
+
+    /** Sets who is told of each row that an entry writes; see {@link WriteConnection#onRowWritten}. */
+    public void onRowWritten(ObjLongConsumer<String> listener) {
+        database.onRowWritten(listener);
     }
 
     public WriteGate writeGate() {

@@ -11,6 +11,7 @@ import io.lightraft.sql.file.Cursor;
 import io.lightraft.sql.file.Directories;
 import io.lightraft.sql.file.LongTexts;
 import io.lightraft.sql.file.Parameters;
+import io.lightraft.sql.file.StatementCache;
 import io.lightraft.sql.file.ViewColumns;
 import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
@@ -22,6 +23,7 @@ import io.lightraft.sql.text.VirtualTableRow;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
@@ -53,6 +55,7 @@ final class StatementRunner implements AutoCloseable {
     private final NodeFunctions ofNode;
     private final LongTexts texts;
     private final SchemaChanges schema;
+    private final ReadOnlyQueries queries;
     /** Null before version 4 of the rules, where {@link OlderRowidCheck} takes its place. */
     private final @Nullable LargestRowid largest;
 
@@ -73,11 +76,16 @@ final class StatementRunner implements AutoCloseable {
         this.counts = counts;
         this.rules = rules;
         schema = new SchemaChanges(writer);
+        queries = new ReadOnlyQueries(writer);
         largest = rules.areAtLeast(4) ? new LargestRowid(writer) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
         ofNode = new NodeFunctions(writer.connection(), rules);
         budget.attach(writer.connection());
         texts = LongTexts.ofWriter(writer.connection(), limits.maxValueBytes(), rules.areAtLeast(4));
+    }
+
+    void stopWhen(BooleanSupplier condition) {
+        budget.stopWhen(condition);
     }
 
     /** Gives a new command its limits. */
@@ -104,6 +112,8 @@ final class StatementRunner implements AutoCloseable {
         }
         counts.forgetSchema();
         texts.forgetSchema();
+        queries.forgetSchema();
+        writer.cache().clear();
     }
 
     /** Runs a read-only statement. It may change neither the database nor the session's counts. */
@@ -119,10 +129,13 @@ final class StatementRunner implements AutoCloseable {
     }
 
     private StatementResult readOnly(RecordedStatement recorded) throws SQLException {
+        boolean guarded = !queries.cannotWrite(recorded.statement().sql());
         long returnable = returnableBytes;
         returnableBytes = limits.maxReturnedBytes();
         ofNode.reading(true);
-        writer.execute("PRAGMA query_only = 1");
+        if (guarded) {
+            writer.execute("PRAGMA query_only = 1");
+        }
         try {
             StatementResult result = execute(recorded.statement(), READ, recorded.moment(), 0);
             return result instanceof StatementResult.Rows rows
@@ -134,7 +147,9 @@ final class StatementRunner implements AutoCloseable {
             }
             return SqlErrors.failed(e);
         } finally {
-            writer.execute("PRAGMA query_only = 0");
+            if (guarded) {
+                writer.execute("PRAGMA query_only = 0");
+            }
             ofNode.reading(false);
             returnableBytes = returnable;
         }
@@ -304,17 +319,43 @@ final class StatementRunner implements AutoCloseable {
     }
 
     private StatementResult once(Statement statement, SqlHead head) throws SQLException {
-        ViewColumns.learnFor(statement.sql(), writer.connection());
-        try (PreparedStatement prepared = writer.connection().prepareStatement(statement.sql())) {
-            Parameters.bind(prepared, statement);
-            if (head.countsRows() && rules.areAtLeast(4)) {
-                counts.readyForTriggers();
+        String sql = statement.sql();
+        ViewColumns.learnFor(sql, writer.connection());
+        // Only transactions use the cache: a cached statement counts its steps differently from a fresh one.
+        boolean cacheable = isTransaction
+                && (head.countsRows() || head == READ && queries.cannotWrite(sql))
+                && !changedSchema
+                && !writer.needsReopen()
+                && StatementCache.accepts(sql);
+        PreparedStatement prepared = cacheable ? writer.cache().take(sql) : null;
+        if (prepared == null) {
+            long clockReads = functions.clockReads();
+            prepared = writer.connection().prepareStatement(sql);
+            cacheable &= functions.clockReads() == clockReads; // otherwise its plan depends on the time
+        }
+        boolean keep = false;
+        try {
+            StatementResult result = run(prepared, statement, head);
+            keep = cacheable;
+            return result;
+        } finally {
+            if (keep) {
+                writer.cache().put(sql, prepared);
+            } else {
+                prepared.close();
             }
-            budget.count(true);
-            ran = true;
-            try (Cursor cursor = new Cursor(prepared)) {
-                return result(statement, head, cursor);
-            }
+        }
+    }
+
+    private StatementResult run(PreparedStatement prepared, Statement statement, SqlHead head) throws SQLException {
+        Parameters.bind(prepared, statement);
+        if (head.countsRows() && rules.areAtLeast(4)) {
+            counts.readyForTriggers();
+        }
+        budget.count(true);
+        ran = true;
+        try (Cursor cursor = new Cursor(prepared)) {
+            return result(statement, head, cursor);
         }
     }
 

@@ -153,7 +153,24 @@ public final class IdempotencyStore {
                     expired);
             writer.execute("DELETE FROM _lightraft_keys WHERE key = ? AND clock_millis <= ?", key.text(), expired);
         }
-        return find(writer.connection(), key, tables(key, hasShortLived));
+        return find(writer, key, hasShortLived);
+    }
+
+    /** Finds the results of a key in a transaction's snapshot, where nothing expires. */
+    public static @Nullable List<StatementResult> find(WriteConnection writer, IdempotencyKey key) throws SQLException {
+        Rules rules = new Rules((int) writer.number("SELECT format_version FROM main._lightraft_state"));
+        return find(writer, key, rules.areAtLeast(4));
+    }
+
+    private static @Nullable List<StatementResult> find(
+            WriteConnection writer, IdempotencyKey key, boolean hasShortLived) throws SQLException {
+        for (String table : tables(key, hasShortLived)) {
+            // Nearly all keys are new, and this query stays prepared.
+            if (writer.number("SELECT 1 FROM " + table + " WHERE key = ?", key.text()) > 0) {
+                return find(writer.connection(), key, List.of(table));
+            }
+        }
+        return null;
     }
 
     /** Finds the results of a key in a reader's snapshot, where nothing expires. */

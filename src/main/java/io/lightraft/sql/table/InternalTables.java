@@ -68,9 +68,6 @@ public final class InternalTables {
 
     private static final String INCOMPLETE = "-0000-000000000000";
 
-    /** The newest version of the rules that the previous release knows; see {@link #downgradeForNewCluster}. */
-    private static final int PREVIOUS = Rules.NEWEST.version() - 1;
-
     private InternalTables() {}
 
     /**
@@ -141,17 +138,12 @@ public final class InternalTables {
      * releases. Call it for the cluster's first command, within a transaction.
      */
     public static void downgradeForNewCluster(WriteConnection writer, int version) throws SQLException {
-        if (version == PREVIOUS && version(writer.jdbc()) > PREVIOUS) {
-            dropNewIn(writer, Rules.NEWEST.version());
-            writer.execute("UPDATE _lightraft_state SET format_version = ?", PREVIOUS);
+        if (version == 3 && version(writer.jdbc()) > 3) {
+            IdempotencyStore.dropShortLived(writer);
         }
-    }
-
-    private static void dropNewIn(WriteConnection writer, int version) throws SQLException {
-        if (version != 4) {
-            throw new IllegalStateException("nothing drops the tables that are new in version " + version);
-        }
-        IdempotencyStore.dropShortLived(writer);
+        // Version 5 added no table. No new cluster has ever gone back further than to version 3.
+        writer.execute(
+                "UPDATE _lightraft_state SET format_version = min(format_version, ?)", version < 3 ? 4 : version);
     }
 
     private static void createNewIn2(WriteConnection writer) throws SQLException {

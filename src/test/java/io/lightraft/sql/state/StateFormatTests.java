@@ -233,11 +233,22 @@ class StateFormatTests {
     }
 
     @Test
+    void aNewClusterCanBeginWithVersion4() {
+        try (SqliteStateMachine machine = open()) {
+            machine.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+            machine.apply(List.of(new Log(1).entry(new Command.RaiseRules(4))));
+
+            assertThat(machine.rules().inForce().getAsInt()).isEqualTo(4);
+            assertThat(machine.allowsGroupCommit()).isFalse();
+        }
+    }
+
+    @Test
     void aNewerNumberIsRefusedInOneLine() throws Exception {
         byte[] command = golden.bytes("write");
-        command[0] = 5;
+        command[0] = 6;
         assertThatThrownBy(() -> CommandCodec.decode(ByteBuffer.wrap(command)))
-                .hasMessage("command format version 5 is not known to this release (it knows 4); start a newer"
+                .hasMessage("command format version 6 is not known to this release (it knows 5); start a newer"
                         + " release");
         byte[] results = golden.bytes("results");
         results[0] = 2;
@@ -247,26 +258,26 @@ class StateFormatTests {
 
         Path copy = directory.resolve("copy");
         try (SqliteStateMachine machine = open()) {
-            assertThatThrownBy(() -> machine.apply(List.of(new Log(0).entry(new Command.RaiseRules(5)))))
+            assertThatThrownBy(() -> machine.apply(List.of(new Log(0).entry(new Command.RaiseRules(6)))))
                     .isInstanceOf(UnappliableEntryException.class)
-                    .hasMessageContaining("rules of version 5, which this release does not know (it knows 4); start a"
+                    .hasMessageContaining("rules of version 6, which this release does not know (it knows 5); start a"
                             + " newer release");
             try (WriteConnection writer = new WriteConnection(machine.file(), machine.limits())) {
-                writer.execute("UPDATE _lightraft_state SET format_version = 5");
+                writer.execute("UPDATE _lightraft_state SET format_version = 6");
             }
             assertThatThrownBy(() -> machine.copyTo(copy))
                     .isInstanceOf(IOException.class)
-                    .hasMessageEndingWith("has format version 5, which is not known to this release (it knows 4); start"
+                    .hasMessageEndingWith("has format version 6, which is not known to this release (it knows 5); start"
                             + " a newer release");
             assertThatThrownBy(() -> machine.inspect(copy))
                     .isInstanceOf(IOException.class)
-                    .hasMessage("can't read " + copy + ": the database has format version 5, which is not known to this"
-                            + " release (it knows 4); start a newer release");
+                    .hasMessage("can't read " + copy + ": the database has format version 6, which is not known to this"
+                            + " release (it knows 5); start a newer release");
         }
         assertThatThrownBy(this::open)
                 .isInstanceOf(NodeFault.class)
                 .hasMessage("can't open the database " + directory.resolve("x.sqlite") + ": the database has format"
-                        + " version 5, which is not known to this release (it knows 4); start a newer release");
+                        + " version 6, which is not known to this release (it knows 5); start a newer release");
     }
 
     private static Command oldWrite() {
