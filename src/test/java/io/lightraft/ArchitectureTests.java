@@ -127,6 +127,8 @@ class ArchitectureTests {
             .definedBy(ROOT + "sql.table")
             .layer("state")
             .definedBy(ROOT + "sql.state")
+            .layer("rowid")
+            .definedBy(ROOT + "sql.rowid")
             .layer("transaction")
             .definedBy(ROOT + "sql.transaction")
             .layer("latency")
@@ -151,8 +153,10 @@ class ArchitectureTests {
             .mayOnlyAccessLayers("command", "file")
             .whereLayer("state")
             .mayOnlyAccessLayers("command", "text", "function", "file", "table")
+            .whereLayer("rowid")
+            .mayOnlyAccessLayers("command", "text", "file", "state")
             .whereLayer("transaction")
-            .mayOnlyAccessLayers("command", "text", "file", "table", "state");
+            .mayOnlyAccessLayers("command", "text", "file", "table", "state", "rowid");
 
     /** A backup must be reachable without a node, for example after all nodes were lost. */
     @ArchTest

@@ -1,0 +1,99 @@
+package io.lightraft.sql.rowid;
+
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.SqlHead;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the rowids of one transaction. Without the write lock it reserves each. With the lock it leaves them to SQLite,
+ * unless that would take one that is reserved. Used by one thread at a time, except for {@link #release}.
+ */
+public final class TransactionRowids {
+
+    /** A statement whose rowid is chosen. */
+    public record Choice(Statement statement, String table, long rowid) {}
+
+    final RowidReservations.Owner owner;
+    private final RowidReservations reservations;
+    /** The tables in which SQLite may have chosen rowids. */
+    private final Set<String> insertedInto = new HashSet<>();
+
+    public TransactionRowids(RowidReservations reservations) {
+        this.reservations = reservations;
+        owner = reservations.newOwner();
+    }
+
+    /** Whether SQLite chooses rowids for a statement that can't be reserved, so that it needs the write lock. */
+    public static boolean needLock(RowidInserts inserts, Statement statement, SqlHead head) throws SQLException {
+        RowidInsert insert = inserts.of(statement, head);
+        return insert != null && !insert.acceptsRowid();
+    }
+
+    /** Returns what to run instead of a statement, or null if it runs as it is. Pass the result to {@link #ran}. */
+    public @Nullable Choice choose(RowidInserts inserts, Statement statement, SqlHead head, boolean hasLock)
+            throws SQLException {
+        if (hasLock && head.inserts() && head.table() != null) {
+            insertedInto.add(head.table());
+        }
+        RowidInsert insert = hasLock && reservations.isEmpty() ? null : inserts.of(statement, head);
+        if (insert == null || !insert.acceptsRowid()) {
+            return null;
+        }
+        long last = inserts.lastRowid(insert.table());
+        Long reserved = owner.highestOfOthers(insert.table().name());
+        long after = reserved == null ? last : Math.max(last, reserved);
+        if (hasLock && after == last || after >= Long.MAX_VALUE - 1) {
+            return null;
+        }
+        return new Choice(insert.with(statement, after + 1), insert.table().name(), after + 1);
+    }
+
+    /** Reserves the chosen rowid, unless the statement turned out to have its own. */
+    public void ran(Choice choice, StatementResult result) {
+        Long rowid = lastRowid(result);
+        if (rowid == null || rowid == choice.rowid) {
+            owner.reserve(choice.table, choice.rowid);
+        }
+    }
+
+    /** Returns the last rowid after a statement, or null if it failed. */
+    public static @Nullable Long lastRowid(StatementResult result) {
+        if (result instanceof StatementResult.Changed changed) {
+            return changed.lastInsertRowid();
+        }
+        return result instanceof StatementResult.Rows rows ? Long.valueOf(rows.lastInsertRowid()) : null;
+    }
+
+    /** Reserves the rowid that SQLite chose for a statement, and returns a statement that gets it again. */
+    public Statement keep(RowidInserts inserts, Statement statement, long rowid) throws SQLException {
+        RowidInsert insert = inserts.of(statement, SqlHead.of(statement.sql()));
+        if (insert == null || !insert.acceptsRowid()) {
+            return statement;
+        }
+        owner.reserve(insert.table().name(), rowid);
+        return insert.with(statement, rowid);
+    }
+
+    /** Keeps others above the rowids that SQLite chose, which they don't see until the transaction is applied. */
+    public void reserveUntilApplied(RowidInserts inserts) throws SQLException {
+        for (String name : insertedInto) {
+            RowidTable table = inserts.table(name);
+            if (table != null && table.takesGivenRowid()) {
+                owner.reserve(table.name(), inserts.lastRowid(table));
+            }
+        }
+    }
+
+    /** Returns the table in which somebody else has written a row with a reserved rowid, or null. */
+    public @Nullable String lostIn() {
+        return owner.lostIn();
+    }
+
+    public void release() {
+        owner.release();
+    }
+}
