@@ -6,6 +6,7 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.file.ClusterLimits;
+import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.SqlTexts;
@@ -102,6 +103,11 @@ public record ParsedStatement(Statement statement, SqlText text) {
     /** Returns what the statement does to its session's transaction. */
     public TransactionControl control() {
         return text.control();
+    }
+
+    /** Whether the statement has FOR UPDATE, which takes the write lock within a transaction. */
+    boolean locks() {
+        return text.lock() != LockingClause.Lock.NONE;
     }
 
     boolean dropsTable() {

@@ -186,7 +186,15 @@ final class PlanRunner {
                 }
             }
             case NOTHING -> answers.nothing();
-            case READ, LOCAL_READ -> reads.read(call, step, answers);
+            case READ, LOCAL_READ -> {
+                if (open) { // only FOR UPDATE keeps a read from running with the others
+                    answers.failed(
+                            SqlErrors.READONLY,
+                            READ_ONLY + whyReadOnly(session) + ", and FOR UPDATE takes the write lock");
+                } else {
+                    reads.read(call, step, answers);
+                }
+            }
         }
     }
 

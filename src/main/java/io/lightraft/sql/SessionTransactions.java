@@ -8,6 +8,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.text.TransactionControl.Kind;
 import io.lightraft.sql.transaction.ClientTransaction;
@@ -55,6 +56,12 @@ final class SessionTransactions {
             answers.nothing();
         } else if (open.failure == null && open.savepoints.isEndedBy(control)) {
             commit(call, open, answers);
+        } else if (open.failure == null && control.kind() == Kind.SET_CONCURRENT) {
+            TransactionReply reply = open.client.becomeConcurrent(call.deadline(), call.work());
+            if (reply.status() == Status.OPEN) {
+                answers.nothing();
+            }
+            answerStatus(open, reply, false, answers);
         } else {
             within(call, step, answers);
         }
@@ -64,10 +71,13 @@ final class SessionTransactions {
         Session session = call.session();
         TransactionControl control = step.statements().get(0).control();
         switch (control.kind()) {
-            case BEGIN, BEGIN_READONLY, BEGIN_IMMEDIATE, SAVEPOINT -> {
-                OpenTransaction open = new OpenTransaction(client.open(session.values()), control);
+            case BEGIN, BEGIN_READONLY, BEGIN_CONCURRENT, BEGIN_IMMEDIATE, SAVEPOINT -> {
+                OpenTransaction open = new OpenTransaction(client.open(session.values(), session::user), control);
                 session.transaction = open;
-                if (control.kind() == Kind.BEGIN || control.kind() == Kind.BEGIN_READONLY) {
+                if (control.kind() == Kind.BEGIN_CONCURRENT) {
+                    open.client.becomeConcurrent(call.deadline(), call.work());
+                }
+                if (control.kind() != Kind.BEGIN_IMMEDIATE && control.kind() != Kind.SAVEPOINT) {
                     open.savepoints.follow(control);
                     answers.nothing(); // the leader hears of it with its first statement
                 } else {
@@ -84,6 +94,7 @@ final class SessionTransactions {
                 }
             }
             case ROLLBACK -> answers.failed(SqlErrors.ERROR, "cannot rollback - no transaction is active");
+            case SET_CONCURRENT -> answers.failed(SqlErrors.ERROR, "cannot set the mode - no transaction is active");
             case RELEASE, ROLLBACK_TO, NONE -> answers.failed(SqlErrors.ERROR, "no such savepoint: " + control.text());
         }
     }
@@ -118,7 +129,11 @@ final class SessionTransactions {
         TransactionReply reply;
         session.setCanceller(open.client::close);
         try {
-            reply = open.client.run(outgoing.statements(), step.mode() != Mode.EACH, call.deadline(), call.work());
+            LockingClause.Lock lock = step.statements().get(0).text().lock();
+            reply = lock == LockingClause.Lock.NONE
+                    ? open.client.run(outgoing.statements(), step.mode() != Mode.EACH, call.deadline(), call.work())
+                    : open.client.runLocked(
+                            outgoing.statements(), lock == LockingClause.Lock.WAIT, call.deadline(), call.work());
         } finally {
             session.setCanceller(null);
         }
@@ -129,7 +144,11 @@ final class SessionTransactions {
                 open.failure = null;
                 open.savepoints.follow(statement.control());
             } else if (reply.status() == Status.ENDED && i == results.size() - 1) {
-                if (failed.code() == SqlErrors.TIMED_OUT) {
+                if (failed.code() == SqlErrors.BUSY_SNAPSHOT) {
+                    open.failure = "it had a conflict with another write";
+                    session.deliver(statement, failed, answers);
+                    return;
+                } else if (failed.code() == SqlErrors.TIMED_OUT) {
                     open.failure = failed.message();
                 } else {
                     close(session);
@@ -141,6 +160,12 @@ final class SessionTransactions {
             }
             session.deliver(statement, results.get(i), answers);
         }
+        answerStatus(open, reply, begins, answers);
+    }
+
+    /** Answers the next statement with a failure, unless the transaction is simply still open. */
+    private static void answerStatus(
+            OpenTransaction open, TransactionReply reply, boolean begins, AnswerCounter answers) throws IOException {
         if (reply.status() == Status.NOT_DONE) {
             answers.failed(SqlErrors.NOT_DONE, reply.message());
         } else if (reply.status() != Status.OPEN) {
@@ -205,7 +230,7 @@ final class SessionTransactions {
                 ? drops.toTransaction(session, step.statements())
                 : drops.toKeptTransaction(session, step.statements());
         statements.addAll(outgoing.statements());
-        ClientTransaction transaction = client.open(session.values());
+        ClientTransaction transaction = client.open(session.values(), session::user);
         session.setCanceller(transaction::close);
         try {
             TransactionReply reply = transaction.run(statements, mode != Mode.EACH, key, call.deadline(), call.work());
@@ -246,7 +271,7 @@ final class SessionTransactions {
             session.transaction = null;
             session.transactionEnded();
             readOnly.end(open);
-            open.client.close();
+            open.client.rollback();
         }
     }
 }

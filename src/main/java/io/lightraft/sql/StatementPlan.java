@@ -437,8 +437,8 @@ final class StatementPlan {
                 && !isFull(end - at, length)
                 && lines.get(end - 1) != sameLine
                 && (sameLine || lines.get(end))
-                && !now.isEntryOfItsOwn(statements.get(end - 1))
-                && !now.isEntryOfItsOwn(statements.get(end))
+                && !runsAlone(statements.get(end - 1), now)
+                && !runsAlone(statements.get(end), now)
                 && goesWithOthers(now.checked(statements.get(end)), now)) {
             length += statements.get(end++).text().sql().length();
         }
@@ -451,9 +451,14 @@ final class StatementPlan {
                 statements.subList(at, end));
     }
 
+    private static boolean runsAlone(ParsedStatement statement, Situation now) {
+        return now.isInTransaction() ? statement.locks() : now.isEntryOfItsOwn(statement);
+    }
+
     private static boolean goesWithOthers(ParsedStatement statement, Situation now) {
         return now.isInTransaction()
-                ? statement.onlyReads() || statement.fitsEntry() && now.mayWrite()
+                ? statement.onlyReads() && (!statement.locks() || now.mayWrite())
+                        || statement.fitsEntry() && now.mayWrite()
                 : statement.kind() == Kind.WRITE && now.mayWrite();
     }
 }

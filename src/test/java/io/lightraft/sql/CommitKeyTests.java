@@ -59,7 +59,7 @@ class CommitKeyTests {
     }
 
     private ClientTransaction begun() {
-        ClientTransaction transaction = client.open(SessionValues.NONE);
+        ClientTransaction transaction = client.open(SessionValues.NONE, () -> "");
         transaction.run(List.of(Statement.of("INSERT INTO t VALUES(1)")), true, Deadline.in(LONG), LONG);
         return transaction;
     }

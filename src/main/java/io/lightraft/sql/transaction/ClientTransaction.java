@@ -11,6 +11,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.transaction.TransactionFates.CommitFate;
 import io.lightraft.sql.transaction.TransactionReply.Status;
 import io.lightraft.sql.transaction.TransactionRequest.Kind;
+import io.lightraft.sql.transaction.TransactionRequest.Locking;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClientTransaction {
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
+    private static final Duration ROLLBACK_TIMEOUT = Duration.ofMillis(200);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     /** How long to wait for each answer from a leader that is still committing after the deadline. */
@@ -44,14 +45,36 @@ public final class ClientTransaction {
     private final SessionValues session;
     private volatile UUID name = UUID.randomUUID();
     private long sequence;
-    /** The term in which the transaction has the write lock; 0 while it only reads. */
+    private final Supplier<String> client;
+    private boolean concurrent;
+    /** The term of the transaction's first write; 0 while it only reads. */
     private long term;
     /** The id of the node where the transaction runs; null until something has been sent. */
     private volatile @Nullable NodeId host;
 
-    ClientTransaction(TransactionEnvironment environment, SessionValues session) {
+    ClientTransaction(TransactionEnvironment environment, SessionValues session, Supplier<String> client) {
         this.environment = environment;
         this.session = session;
+        this.client = client;
+    }
+
+    /**
+     * Lets the transaction write without the write lock, and releases that if it has it.
+     *
+     * @return OPEN, NOT_DONE if it has to keep the lock, or GONE
+     */
+    public TransactionReply becomeConcurrent(Deadline deadline, Duration work) {
+        TransactionReply reply = sequence == 0
+                ? TransactionReply.of(Status.OPEN, "")
+                : run(new Command.Write(List.of(), Mode.EACH, session, null), Locking.RELEASE, deadline, work);
+        concurrent |= reply.status() == Status.OPEN;
+        return reply;
+    }
+
+    /** Takes the write lock, and runs one statement. */
+    public TransactionReply runLocked(List<Statement> statement, boolean waits, Deadline deadline, Duration work) {
+        Command.Write command = new Command.Write(statement, Mode.EACH, session, null);
+        return run(command, waits ? Locking.WAIT : Locking.NOWAIT, deadline, work);
     }
 
     /**
@@ -79,7 +102,7 @@ public final class ClientTransaction {
             Deadline deadline,
             Duration work) {
         Mode mode = stopAtFailure ? Mode.UNTIL_FAILURE : Mode.EACH;
-        return run(new Command.Write(statements, mode, session, key), deadline, work);
+        return run(new Command.Write(statements, mode, session, key), Locking.AS_NEEDED, deadline, work);
     }
 
     /**
@@ -120,15 +143,11 @@ public final class ClientTransaction {
                     end = in(Math.min(remaining(end), INTERRUPTED_NANOS));
                     workEnd = end;
                 }
-                if (reply.status() == Status.COMMITTED) {
-                    // Wait until it is applied here, so that the next read on this node sees it, whatever its level.
-                    long pause = POLL_NANOS;
-                    while (environment.fates().of(key, lastTerm, since) instanceof CommitFate.Undecided
-                            && remaining(end) > 0
-                            && !Thread.currentThread().isInterrupted()) {
-                        environment.time().pause(pause);
-                        pause = Math.min(RETRY_NANOS, pause + pause / 4);
-                    }
+                if (reply.status() == Status.COMMITTED
+                        && (reply.index() > 0
+                                || environment.fates().of(key, lastTerm, since) instanceof CommitFate.Undecided)) {
+                    // So that the next read on this node sees it, whatever its level.
+                    environment.waitUntilApplied(reply.index(), Duration.ofNanos(remaining(end)));
                 }
                 if (reply.status() == Status.NOT_KNOWN && environment.catchUp(Duration.ofNanos(remaining(end)))) {
                     lastTerm = TransactionFates.ANY_TERM; // the node where it ran will never append it now
@@ -209,14 +228,32 @@ public final class ClientTransaction {
     public void close() {
         NodeId where = host;
         if (where != null) {
-            environment.send(
-                    where,
-                    new TransactionRequest(name, 0, Kind.CLOSE, Command.Write.EMPTY, CLOSE_TIMEOUT, Duration.ZERO));
+            environment.send(where, closing());
         }
     }
 
+    /** Like {@link #close}, but waits briefly for reserved rowids to be released, so that the session gets them again. */
+    public void rollback() {
+        NodeId where = host;
+        if (!concurrent || term == 0 || where == null) {
+            close();
+            return;
+        }
+        try {
+            environment.ask(where, closing(), ROLLBACK_TIMEOUT, () -> null);
+        } catch (IOException | ReplicaException.Stopped e) {
+            close();
+        }
+    }
+
+    private TransactionRequest closing() {
+        return new TransactionRequest(name, 0, Kind.CLOSE, Command.Write.EMPTY, CLOSE_TIMEOUT, Duration.ZERO);
+    }
+
     /** Sends statements to the leader. Before the first answer any leader will do, afterwards only the same one. */
-    private TransactionReply run(Command.Write command, Deadline end, Duration work) {
+    private TransactionReply run(Command.Write command, Locking locking, Deadline end, Duration work) {
+        TransactionRequest.Options options =
+                new TransactionRequest.Options(concurrent, locking, sequence == 0 ? client.get() : "");
         while (true) {
             NodeId leader = sequence == 0 ? environment.leader() : host;
             if (leader != null) {
@@ -225,7 +262,7 @@ public final class ClientTransaction {
                     Duration timeout = Duration.ofNanos(remaining(end));
                     TransactionReply reply = environment.ask(
                             leader,
-                            new TransactionRequest(name, sequence + 1, Kind.RUN, command, timeout, work),
+                            new TransactionRequest(name, sequence + 1, Kind.RUN, command, timeout, work, options),
                             timeout.plus(work).plusMillis(Deadline.GRACE_MILLIS),
                             () -> null);
                     if (reply.status() != Status.NOT_LEADER) {

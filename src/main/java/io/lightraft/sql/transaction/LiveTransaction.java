@@ -1,253 +1,300 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.command.Command;
-import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
-import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.SessionValues;
-import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.file.LongTexts;
 import io.lightraft.sql.file.WriteGate;
+import io.lightraft.sql.rowid.RowidInserts;
+import io.lightraft.sql.rowid.TransactionRowids;
 import io.lightraft.sql.state.CommandExecutor.TransactionLost;
-import io.lightraft.sql.table.RunningHash;
-import io.lightraft.sql.text.SqlLexer;
-import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.SqlHead;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An interactive transaction on the leader, on its own connection. Its writes stay in that connection and are rolled
- * back in the end. Only their record lasts, which {@link Replay} applies on every node. Statements come one at a time.
- * Any thread may call {@link #close}, and the next statement then fails with its reason.
+ * The state of an interactive transaction on the leader. Its writes are always rolled back there. Only its {@link
+ * Transcript} lasts, which every node applies.
+ *
+ * <pre>
+ * reading   on its own connection, in one snapshot
+ * locked    on its own connection, with the write lock
+ * parked    without a connection; the {@link SharedWriter} resumes it for each request
+ * </pre>
+ *
+ * Statements come one at a time. Any thread may call {@link #close}, and the next statement then fails with its reason.
  */
 final class LiveTransaction {
 
-    /** Thrown when the transaction is over and rolled back. The message says why. */
-    static final class TransactionEndedException extends Exception {
-        TransactionEndedException(String why) {
-            super(why, null, false, false);
-        }
-    }
-
     private static final int URGE_MILLIS = 5;
-    /** A LIKE pattern up to this length is never too long for {@link LongTexts}. */
-    private static final int FEW_CHARACTERS = 100;
-    /** A LIKE pattern above this length is always too long for {@link LongTexts}. */
-    private static final int MANY_CHARACTERS = 1_000;
 
-    private volatile TransactionConnection connection;
+    final SessionValues session;
+
+    private final TransactionConnections connections;
     private final WriteGate gate;
-    private final SessionValues session;
-    private final long maxRecordedBytes;
-    private final SplittableRandom seeds = new SplittableRandom();
+    private final TransactionRowids rowids;
+    private final long maxLoggedBytes;
+    private final Runnable onEnd;
     private final ReentrantLock guard = new ReentrantLock();
-    /** The recorded statements, already encoded for the log, so that a long transaction needs no extra memory. */
-    private final List<byte[]> recorded = new ArrayList<>();
 
-    private long recordedBytes;
-    /** A hash of the results of all recorded statements. */
-    private long digest;
+    /** Null once the transaction is over, as this object is kept for a while. */
+    private volatile @Nullable Transcript transcript;
 
-    private long base;
-    private boolean begun;
-    private volatile boolean closed;
-    /** The write lock; null until the transaction may write. */
+    private volatile @Nullable TransactionConnection connection;
+    /** The connection that is checking the transcript, if any. */
+    private volatile @Nullable TransactionConnection checker;
+
     private volatile @Nullable WriteLock<List<StatementResult>> lock;
-
+    private volatile long term;
+    private long base;
     private volatile @Nullable String endReason;
 
-    /**
-     * @param connection belongs to this transaction until {@link #close}
-     * @param session the session's values at the start
-     */
-    LiveTransaction(TransactionConnection connection, WriteGate gate, SessionValues session, long maxRecordedBytes) {
-        this.connection = connection;
+    /** @param onEnd runs once, when the transaction is rolled back or handed to the log */
+    LiveTransaction(
+            Transcript transcript,
+            TransactionConnections connections,
+            WriteGate gate,
+            long maxLoggedBytes,
+            Runnable onEnd) {
+        this.transcript = transcript;
+        this.connections = connections;
         this.gate = gate;
-        this.session = session;
-        this.maxRecordedBytes = maxRecordedBytes;
+        this.maxLoggedBytes = maxLoggedBytes;
+        this.onEnd = onEnd;
+        session = transcript.session;
+        rowids = transcript.rowids;
     }
 
-    /** Returns the write lock, or null as long as the transaction only reads. */
+    /** Returns the write lock, or null if the transaction doesn't have it. */
     @Nullable
     WriteLock<List<StatementResult>> lock() {
         return lock;
     }
 
-    /** Begins the SQLite transaction, if it has not begun. The first statement that follows takes the snapshot. */
-    void begin() throws SQLException, TransactionLost, TransactionEndedException {
-        if (!begun) {
-            run(() -> {
-                connection = connection.current();
-                begun = true;
-                connection.begin(session);
-                return true;
-            });
+    /** Returns the term of the first write, the only one in which it can be committed; 0 as long as it only reads. */
+    long term() {
+        return term;
+    }
+
+    boolean isParked() {
+        return term != 0 && lock == null;
+    }
+
+    Transcript transcript() throws TransactionEndedException {
+        Transcript known = transcript;
+        if (known == null) {
+            throw new TransactionEndedException(String.valueOf(endReason));
         }
+        return known;
     }
 
     /**
-     * Upgrades the transaction from reading to writing.
+     * Continues with the write lock. If others have written since its last statement, all its statements run again.
      *
-     * @param granted on success {@link #close} releases it; on failure the caller must
-     * @return null on success, otherwise the failure: the snapshot is stale, or the database stayed busy
+     * @param granted on success {@link #close} releases it; otherwise the caller must
+     * @return null on success. After a conflict, the transaction is as it was
+     * @throws ReplicaException.Busy if the database stayed in use
      */
-    StatementResult.@Nullable Failed startWriting(WriteLock<List<StatementResult>> granted, Deadline deadline)
+    @Nullable
+    Conflict takeLock(WriteLock<List<StatementResult>> granted, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
+        if (term != 0 && term != granted.term()) {
+            throw new TransactionEndedException("the leader changed");
+        }
         if (!gate.enter(deadline.remaining())) {
-            return new StatementResult.Failed(SqlErrors.BUSY, "busy: the database was in use until the deadline");
+            throw new ReplicaException.Busy("busy: the database was in use until the deadline");
         }
         try {
-            run(() -> {
-                if (connection.takeWriteLock()) {
-                    base = connection.lastSqlIndex();
-                    lock = granted;
-                }
-                return true;
-            });
+            return run(known -> {
+                        TransactionConnection own = connection;
+                        Conflict conflict = own != null && own.takeWriteLock() ? null : moveToPresent(known);
+                        if (conflict == null) {
+                            base = Objects.requireNonNull(connection).lastSqlIndex();
+                            lock = granted;
+                            term = granted.term();
+                        }
+                        return Optional.ofNullable(conflict);
+                    })
+                    .orElse(null);
         } finally {
             if (lock == null) {
                 gate.leave();
             }
         }
-        return lock != null
-                ? null
-                : new StatementResult.Failed(
-                        SqlErrors.BUSY_SNAPSHOT,
-                        "database is locked: another write came since this transaction began to read. ROLLBACK and"
-                                + " begin it again.");
+    }
+
+    /** Replays the transcript on a second connection, and keeps that instead of the old one unless there is a conflict. */
+    private @Nullable Conflict moveToPresent(Transcript known) throws SQLException, TransactionEndedException {
+        TransactionConnection fresh = connections.begin(known.session, true);
+        TransactionConnection unused = fresh;
+        checker = fresh;
+        try {
+            Conflict conflict = known.replay(fresh, -1);
+            if (conflict == null) {
+                unused = connection;
+                connection = fresh;
+            }
+            return conflict;
+        } finally {
+            synchronized (this) {
+                checker = null;
+            }
+            if (unused != null) {
+                connections.release(unused);
+            }
+        }
+    }
+
+    /**
+     * Gives up the connection, and the write lock if the transaction has it. Its transcript must be repeatable.
+     *
+     * @param firstTerm the current term, for a transaction that has only read so far
+     */
+    void park(long firstTerm) throws SQLException, TransactionLost, TransactionEndedException {
+        run(known -> {
+            WriteLock<?> held = lock;
+            if (held != null) {
+                known.keepRowids(Objects.requireNonNull(
+                        Objects.requireNonNull(connection).inserts()));
+            }
+            term = term != 0 ? term : firstTerm;
+            releaseConnection();
+            lock = null;
+            if (held != null) {
+                held.release();
+            }
+            return true;
+        });
     }
 
     /** The results of an earlier write with that key, null if there was none. */
     @Nullable
     List<StatementResult> known(IdempotencyKey key) throws SQLException, TransactionLost, TransactionEndedException {
-        return run(() -> Optional.ofNullable(connection.known(key))).orElse(null);
+        return run(known -> Optional.ofNullable(own(known).known(key))).orElse(null);
     }
 
+    /** Runs a read on the transaction's own connection. */
     StatementResult read(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
-        return run(() -> {
-            boolean worn = connection.needsReopen();
-            RecordedStatement now = now(statement);
-            StatementResult result = connection.read(now);
-            if (!worn && connection.needsReopen()) {
-                record(new RecordedStatement(likeOf(statement), now.moment()));
-            }
-            return result;
-        });
+        return run(known -> ran(known, known.read(own(known), statement)));
     }
 
-    /**
-     * Returns a statement without rows that uses the long patterns of a read. Such patterns make the connection replace
-     * LIKE by a version that can't use an index, and all nodes must plan the following statements the same way.
-     */
-    private static Statement likeOf(Statement read) {
-        List<Object> patterns = Stream.concat(
-                        Stream.concat(read.positional().stream(), read.named().values().stream()),
-                        SqlLexer.tokens(read.sql()).stream()
-                                .filter(token -> token.kind() == Token.Kind.STRING)
-                                .map(Token::text))
-                .filter(value -> value instanceof String text && text.length() > FEW_CHARACTERS)
-                .map(Object.class::cast)
-                .toList();
-        return patterns.isEmpty()
-                ? Statement.of(
-                        "SELECT 1 WHERE '' LIKE '" + "%x".repeat(MANY_CHARACTERS) + "'") // they came from a table
-                : new Statement(
-                        "SELECT 1 WHERE '' LIKE ?" + " OR '' LIKE ?".repeat(patterns.size() - 1), patterns, Map.of());
+    /** Runs a write, a setting or a savepoint statement on the transaction's own connection. */
+    StatementResult write(Statement statement, SqlHead head)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        return run(known -> ran(known, known.write(own(known), statement, head, lock != null)));
     }
 
-    /** Runs and records a write, a setting or a savepoint statement. */
-    StatementResult write(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
-        return run(() -> {
-            String complaint = connection.complaint(statement.sql());
-            if (complaint != null) {
-                return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
-            }
-            return record(now(statement));
-        });
-    }
-
-    private StatementResult record(RecordedStatement statement) throws SQLException, TransactionLost {
-        StatementResult result = connection.write(statement);
-        byte[] encoded = CommandCodec.encode(statement);
-        digest = RunningHash.fold(digest, recorded.size(), List.of(result));
-        recorded.add(encoded);
-        recordedBytes += encoded.length;
-        if (recordedBytes > maxRecordedBytes) {
-            close("its statements take more than " + maxRecordedBytes + " bytes (transactionBytes)");
-        }
+    private StatementResult ran(Transcript known, StatementResult result) throws TransactionEndedException {
+        known.trim(lock != null);
+        checkSize();
         return result;
     }
 
-    private RecordedStatement now(Statement statement) {
-        return new RecordedStatement(
-                statement, new RecordedStatement.Moment(System.currentTimeMillis(), seeds.nextLong()));
+    /** Throws if the transaction has become too large for the log. */
+    void checkSize() throws TransactionEndedException {
+        if (transcript().loggedBytes() > maxLoggedBytes) {
+            throw new TransactionEndedException(
+                    "its statements take more than " + maxLoggedBytes + " bytes (transactionBytes)");
+        }
+    }
+
+    /** Returns the transaction's connection. If it has none yet, the next statement takes the snapshot. */
+    private TransactionConnection own(Transcript known) throws SQLException, TransactionEndedException {
+        TransactionConnection own = connection;
+        if (own == null) {
+            own = connections.begin(known.session, false);
+            connection = own;
+        }
+        return own;
     }
 
     /** Whether the transaction is so long that it goes into the log in parts. */
     boolean isLong() {
-        return recordedBytes >= Command.PART_BYTES;
+        Transcript known = transcript;
+        return known != null && known.loggedBytes() >= Command.PART_BYTES;
     }
 
-    /** Rolls the connection back, and returns the encoded command for the log. */
+    /** Rolls the lock holder's connection back, and returns the encoded command for the log. */
     InputStream finish(IdempotencyKey key) throws SQLException, TransactionLost, TransactionEndedException {
-        return guarded(() -> {
-            endReason = "the leader failed while it prepared the COMMIT"; // reported only if it does
-            undo();
-            List<InputStream> command = new ArrayList<>();
-            command.add(new ByteArrayInputStream(CommandCodec.encodeHead(
-                    new Command.Transaction(session, key, base, digest, recorded.size(), List.of()))));
-            recorded.forEach(statement -> command.add(new ByteArrayInputStream(statement)));
-            recorded.clear(); // frees the memory, as this object is kept for a while
-            return new SequenceInputStream(Collections.enumeration(command));
+        return guarded(known -> {
+            RowidInserts inserts = own(known).inserts();
+            if (inserts != null) {
+                rowids.reserveUntilApplied(inserts);
+            }
+            handOver();
+            releaseConnection();
+            return new SequenceInputStream(Collections.enumeration(known.command(key, base).stream()
+                    .map(ByteArrayInputStream::new)
+                    .toList()));
         });
+    }
+
+    /** Marks the transaction as on its way into the log. Its rowids stay reserved until {@link #close}. */
+    void handOver() throws TransactionEndedException {
+        if (!end("the leader failed while it prepared the COMMIT")) { // reported only if it does
+            throw new TransactionEndedException(String.valueOf(endReason));
+        }
+    }
+
+    /** Returns false if the transaction was over already. */
+    private synchronized boolean end(String reason) {
+        if (endReason != null) {
+            return false;
+        }
+        endReason = reason;
+        transcript = null;
+        onEnd.run();
+        return true;
     }
 
     /** Ends the transaction and interrupts its statement. Any thread may call this; the first reason counts. */
     void close(String reason) {
-        synchronized (this) {
-            if (endReason == null) {
-                endReason = reason;
-            }
+        end(reason);
+        if (!releaseUnlessBusy(0)) {
+            interrupt();
+            releaseUnlessBusy(URGE_MILLIS); // otherwise the statement's thread does it
         }
-        if (!closed) { // once closed, its connection may belong to another transaction
-            connection.interrupt();
-            undoUnlessBusy();
-        }
+        rowids.release();
         WriteLock<?> granted = lock;
         if (granted != null) {
             granted.release();
         }
     }
 
-    /** Rolls back, unless a statement is running. That statement's thread then rolls back once it is interrupted. */
-    private void undoUnlessBusy() {
+    /** Interrupts under the monitor, as a connection may belong to another transaction once it is released. */
+    private synchronized void interrupt() {
+        Stream.of(connection, checker).filter(Objects::nonNull).forEach(TransactionConnection::interrupt);
+    }
+
+    private boolean releaseUnlessBusy(int waitMillis) {
         try {
             // Unlike the timed tryLock, the plain one also works in an interrupted thread.
-            if (guard.tryLock() || guard.tryLock(URGE_MILLIS, TimeUnit.MILLISECONDS)) {
-                try {
-                    undo();
-                } finally {
-                    guard.unlock();
-                }
+            if (!guard.tryLock() && (waitMillis == 0 || !guard.tryLock(waitMillis, TimeUnit.MILLISECONDS))) {
+                return false;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
+        }
+        try {
+            releaseConnection();
+            return true;
+        } finally {
+            guard.unlock();
         }
     }
 
@@ -257,35 +304,40 @@ final class LiveTransaction {
     }
 
     private interface Action<T> {
-        T run() throws SQLException, TransactionLost;
+        T run(Transcript known) throws SQLException, TransactionLost, TransactionEndedException;
     }
 
     private <T> T run(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
         try {
             return guarded(action);
         } finally {
-            guarded(() -> true); // a close() in the meantime could not roll back, so do it now
+            guarded(known -> true); // a close() in the meantime could not roll back, so do it now
         }
     }
 
     private <T> T guarded(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
         guard.lock();
         try {
-            if (endReason != null) {
-                undo();
-                throw new TransactionEndedException(endReason);
+            Transcript known = transcript;
+            if (known == null) {
+                releaseConnection();
+                throw new TransactionEndedException(String.valueOf(endReason));
             }
-            return action.run();
+            return action.run(known);
         } finally {
             guard.unlock();
         }
     }
 
-    /** Rolls the connection back and releases it, once. The caller must hold {@link #guard}. */
-    private void undo() {
-        if (!closed) {
-            closed = true;
-            connection.release(begun);
+    /** Rolls the connection back and releases it, if there is one. The caller must hold {@link #guard}. */
+    private void releaseConnection() {
+        TransactionConnection own;
+        synchronized (this) {
+            own = connection;
+            connection = null;
+        }
+        if (own != null) {
+            connections.release(own);
             if (lock != null) {
                 gate.leave();
             }

@@ -3,26 +3,21 @@ package io.lightraft.sql.transaction;
 import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.node.api.Replicator;
 import io.lightraft.node.api.WriteLock;
-import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.IdempotencyKey;
-import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.state.CommandExecutor.TransactionLost;
-import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.TransactionReply.Status;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,60 +33,54 @@ final class ServedTransaction {
     /** The message of an UNKNOWN reply while the COMMIT is under way. The client should ask again. */
     static final String AT_WORK = "it is still being committed";
 
+    private static final int MAX_STATEMENT_CHARS = 500;
+
     /** The id of the session's node. */
     final NodeId origin;
 
+    /** Who uses the session, and from where. */
+    final String client;
+
     final LiveTransaction live;
-    private final Replicator<List<StatementResult>> replicator;
-    private final TransactionTime time;
-    private final Executor threads;
-    private final long startNanos;
-    private boolean fresh;
+    final RequestRunner runner;
+    final long startNanos;
+    private final LeaderServices leader;
     private long sequence;
     private TransactionReply reply = TransactionReply.of(Status.NOT_LEADER, "");
     private volatile boolean committing;
     /** The outcome of the COMMIT; null until the COMMIT has arrived. */
     private @Nullable CompletableFuture<TransactionReply> committed;
+    /** Its place in the queue of the group commit; null if it commits under its own lock. */
+    private GroupCommit.@Nullable Member member;
 
     /** The request that is being answered. */
     private volatile @Nullable TransactionRequest running;
 
-    /** Whether the request is waiting for others. That doesn't count as work, and ends by itself at the deadline. */
-    private volatile boolean waiting;
-
+    private volatile String firstStatement = "";
     private volatile long usedNanos;
-
     private volatile boolean tookTooLong;
 
-    /**
-     * @param threads append long transactions, which may take longer than the session waits for an answer
-     */
-    ServedTransaction(
-            NodeId origin,
-            Replicator<List<StatementResult>> replicator,
-            LiveTransaction live,
-            TransactionTime time,
-            Executor threads) {
+    ServedTransaction(NodeId origin, String client, LiveTransaction live, LeaderServices leader) {
         this.origin = origin;
-        this.replicator = replicator;
+        this.client = client;
         this.live = live;
-        this.time = time;
-        this.threads = threads;
-        startNanos = time.nanoTime();
+        this.leader = leader;
+        runner = new RequestRunner(live, leader);
+        startNanos = leader.time().nanoTime();
         usedNanos = startNanos;
     }
 
     /** Answers a request. A repeated request is not run again, but gets the same reply. */
     synchronized TransactionReply answer(TransactionRequest request) {
-        usedNanos = time.nanoTime(); // asking again for the outcome of a COMMIT counts as use, too
+        usedNanos = leader.time().nanoTime(); // asking again for the outcome of a COMMIT counts as use, too
         boolean again = request.sequence() == sequence && committed != null;
         if (request.sequence() == sequence + 1 || again) {
             running = request;
             try {
-                reply = request.kind() == TransactionRequest.Kind.COMMIT ? commit(request) : runStatements(request);
+                reply = request.kind() == TransactionRequest.Kind.COMMIT ? commit(request) : run(request);
                 sequence = request.sequence();
             } finally {
-                usedNanos = time.nanoTime();
+                usedNanos = leader.time().nanoTime();
                 running = null;
             }
         }
@@ -101,179 +90,82 @@ final class ServedTransaction {
                 : TransactionReply.of(Status.GONE, "its requests came out of order");
     }
 
-    private TransactionReply runStatements(TransactionRequest request) {
-        Deadline deadline = Deadline.in(request.timeout());
-        IdempotencyKey key = request.command().key();
-        List<StatementResult> results = new ArrayList<>();
-        try {
-            for (Statement statement : request.command().statements()) {
-                StatementResult result = runStatement(statement, key != null, deadline);
-                results.add(result);
-                // With the write lock held, nobody else can store the key any more.
-                if (key != null && results.size() == 1 && live.lock() != null) {
-                    List<StatementResult> known = live.known(key);
-                    if (known != null) {
-                        live.close("it was done before");
-                        return reply(Status.COMMITTED, "", known);
-                    }
-                }
-                if (result instanceof StatementResult.Failed failed
-                        && (request.command().mode() != Command.Mode.EACH || SqlErrors.isOfLightraft(failed.code()))) {
-                    break; // as in an entry of the log
-                }
-            }
-            return reply(Status.OPEN, "", results);
-        } catch (LiveTransaction.TransactionEndedException over) {
-            if (tookTooLong) { // a retry would time out too
-                results.add(new StatementResult.Failed(SqlErrors.TIMED_OUT, String.valueOf(over.getMessage())));
-                return reply(Status.ENDED, "", results);
-            }
-            return end(String.valueOf(over.getMessage()), results);
-        } catch (TransactionLost lost) {
-            live.close("a statement rolled it back");
-            results.add(lost.failure);
-            return reply(Status.ENDED, "", results);
-        } catch (ReplicaException.NoLeader | ReplicaException.Stopped e) {
-            return end("the leader changed", results);
-        } catch (ReplicaException e) {
-            return reply(Status.NOT_DONE, String.valueOf(e.getMessage()), results);
-        } catch (SQLException e) {
-            return end("SQLite failed on the leader: " + SqlErrors.message(e), results);
-        } catch (RuntimeException | Error e) {
-            // Without an answer the request would be sent again, and its statements would run twice.
-            LOG.error("A transaction ends, as this node failed at one of its statements", e);
-            return end("the leader failed at a statement (" + e + "), and its log says more", results);
+    private TransactionReply run(TransactionRequest request) {
+        if (firstStatement.isEmpty()) {
+            firstStatement = request.command().statements().stream()
+                    .map(Statement::sql)
+                    .filter(sql -> !sql.regionMatches(true, 0, "BEGIN", 0, 5))
+                    .map(sql -> sql.substring(0, Math.min(sql.length(), MAX_STATEMENT_CHARS)))
+                    .findFirst()
+                    .orElse("");
         }
+        return runner.run(request, () -> tookTooLong);
     }
 
-    private TransactionReply end(String reason, List<StatementResult> results) {
-        live.close(reason);
-        return reply(Status.GONE, String.valueOf(live.endReason()), results);
-    }
-
-    private TransactionReply reply(Status status, String message, List<StatementResult> results) {
-        WriteLock<?> lock = live.lock();
-        return new TransactionReply(status, message, results, lock == null ? 0 : lock.term());
-    }
-
-    /** @param kept whether the log keeps the results of statements that only read as well */
-    private StatementResult runStatement(Statement statement, boolean kept, Deadline deadline)
-            throws SQLException, TransactionLost, LiveTransaction.TransactionEndedException {
-        SqlText text = SqlText.parse(statement.sql());
-        return switch (text.kind()) {
-            case NOTHING -> StatementResult.NOTHING;
-            case CONTROL, SETTING -> {
-                @Nullable StatementResult result;
-                if (text.control().isBegin()) {
-                    result = prepareToWrite(deadline);
-                } else {
-                    awaitFreshness(deadline); // the statement may take the snapshot
-                    result = live.write(statement);
-                    fresh = live.lock() != null; // but it may not, so the next one waits again
-                }
-                yield result instanceof StatementResult.Failed ? result : StatementResult.NOTHING;
-            }
-            case WRITE, TEMPORARY -> write(statement, deadline);
-            default -> {
-                if (kept) {
-                    yield write(statement, deadline);
-                }
-                awaitFreshness(deadline);
-                yield live.read(statement);
-            }
-        };
-    }
-
-    private StatementResult write(Statement statement, Deadline deadline)
-            throws SQLException, TransactionLost, LiveTransaction.TransactionEndedException {
-        StatementResult failure = prepareToWrite(deadline);
-        return failure != null ? failure : live.write(statement);
-    }
-
-    private StatementResult.@Nullable Failed prepareToWrite(Deadline deadline)
-            throws SQLException, TransactionLost, LiveTransaction.TransactionEndedException {
-        if (live.lock() != null) {
-            return null;
-        }
-        waiting = true;
-        CompletableFuture<WriteLock<List<StatementResult>>> granted = replicator.lockWrites(deadline.remaining());
-        boolean writes = false;
-        try {
-            CompletableFuture<Long> point = freshness(deadline); // in parallel, as the lock holds others up
-            WriteLock<List<StatementResult>> lock = await(granted, deadline);
-            await(point, deadline);
-            live.begin(); // only now, or its snapshot would miss the writes before the lock was granted
-            StatementResult.Failed failure = live.startWriting(lock, deadline);
-            writes = failure == null;
-            fresh |= writes;
-            return failure;
-        } finally {
-            if (!writes) {
-                granted.thenAccept(WriteLock::release); // even if it is granted later
-            }
-            goOn();
-        }
-    }
-
-    /** Waits so that the first statement sees everything committed before it arrived, then begins the transaction. */
-    private void awaitFreshness(Deadline deadline)
-            throws SQLException, TransactionLost, LiveTransaction.TransactionEndedException {
-        if (!fresh) {
-            waiting = true;
-            try {
-                await(freshness(deadline), deadline);
-                fresh = true;
-            } finally {
-                goOn();
-            }
-        }
-        live.begin();
-    }
-
-    private void goOn() {
-        usedNanos = time.nanoTime();
-        waiting = false;
-    }
-
-    private CompletableFuture<Long> freshness(Deadline deadline) {
-        return fresh ? CompletableFuture.completedFuture(0L) : replicator.readIndex(deadline.remaining());
-    }
-
-    private static <T> T await(CompletableFuture<T> future, Deadline deadline) {
-        return deadline.await(
-                future,
-                () -> new ReplicaException.Busy("busy: the deadline passed. The statement was not run; retry it."),
-                () -> new ReplicaException.Stopped("the leader is shutting down"));
+    private TransactionReply reply(Status status, String message) {
+        return new TransactionReply(status, message, List.of(), live.term());
     }
 
     /** Starts the COMMIT and waits for it, up to the request's timeout. A repeated request waits for the same one. */
     private TransactionReply commit(TransactionRequest request) {
+        Deadline deadline = Deadline.in(request.timeout());
+        long timeoutNanos = request.timeout().toNanos();
         CompletableFuture<TransactionReply> answer = committed;
         if (answer == null) {
-            CompletableFuture<TransactionReply> told = new CompletableFuture<>();
-            answer = told;
-            committed = told;
-            committing = true;
-            told.whenComplete((reply, failure) -> {
-                committing = false;
-                live.close("it was committed");
-            });
-            if (live.isLong()) {
-                threads.execute(() -> append(request, told));
-            } else {
-                append(request, told);
+            TransactionReply refusal = live.isParked() && isExpensive() ? runner.lockForCommit(request) : null;
+            if (refusal != null) {
+                return refusal;
             }
+            answer = startCommit(request, deadline);
+            committed = answer;
+            timeoutNanos = runner.isConcurrent() ? deadline.remaining().toNanos() : timeoutNanos;
         }
         try {
-            return time.await(answer, request.timeout().toNanos());
+            return leader.time().await(answer, timeoutNanos);
         } catch (TimeoutException e) {
-            return reply(Status.UNKNOWN, AT_WORK, List.of());
+            if (member == null || !leader.groups().withdraw(member)) {
+                return reply(Status.UNKNOWN, AT_WORK);
+            }
+            member.outcome()
+                    .completeExceptionally(new TransactionEndedException("others were writing until the deadline"));
+            return answer.join();
         } catch (ExecutionException e) {
             throw new IllegalStateException("a COMMIT has no answer", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return reply(Status.UNKNOWN, "the leader is shutting down", List.of());
+            return reply(Status.UNKNOWN, "the leader is shutting down");
         }
+    }
+
+    private boolean isExpensive() {
+        try {
+            return live.transcript().isExpensive();
+        } catch (TransactionEndedException over) {
+            return false; // the COMMIT reports that
+        }
+    }
+
+    private CompletableFuture<TransactionReply> startCommit(TransactionRequest request, Deadline deadline) {
+        IdempotencyKey key = Objects.requireNonNull(request.command().key());
+        CompletableFuture<List<StatementResult>> outcome = new CompletableFuture<>();
+        committing = true;
+        CompletableFuture<TransactionReply> answer = outcome.handle((results, failure) -> {
+            live.close("it was committed"); // before the reply, so that the next transaction finds no reserved rowids
+            committing = false;
+            return failure == null
+                    ? TransactionReply.ofCommit(key, results)
+                            .appliedAt(leader.appliedIndex().getAsLong())
+                    : afterFailure(failure);
+        });
+        if (live.isParked()) {
+            member = new GroupCommit.Member(live, key, deadline, outcome);
+            leader.groups().add(member);
+        } else if (live.isLong()) {
+            leader.appenders().execute(() -> append(key, request.work(), outcome));
+        } else {
+            append(key, request.work(), outcome);
+        }
+        return answer;
     }
 
     /**
@@ -281,25 +173,27 @@ final class ServedTransaction {
      * write lock is still held. Only a failure before the last entry is appended is sure to have left nothing. After
      * that, the log decides.
      *
-     * @param told completed with the outcome, by the thread that learns it
+     * @param outcome completed by the thread that learns it
      */
-    private void append(TransactionRequest request, CompletableFuture<TransactionReply> told) {
-        IdempotencyKey key = Objects.requireNonNull(request.command().key());
+    private void append(IdempotencyKey key, Duration work, CompletableFuture<List<StatementResult>> outcome) {
         LockedLog log = new LockedLog(Objects.requireNonNull(live.lock(), "it has only read"));
         try {
-            LongCommand.append(live.finish(key), log, Deadline.in(request.work()))
-                    .whenComplete((results, failure) -> told.complete(
-                            failure == null ? TransactionReply.ofCommit(key, results) : afterFailure(failure)));
-        } catch (ReplicaException e) {
-            told.complete(afterFailure(e));
-        } catch (LiveTransaction.TransactionEndedException over) {
-            told.complete(reply(Status.GONE, String.valueOf(over.getMessage()), List.of()));
+            LongCommand.append(live.finish(key), log, Deadline.in(work)).whenComplete((results, failure) -> {
+                if (failure == null) {
+                    outcome.complete(results);
+                } else {
+                    outcome.completeExceptionally(failure);
+                }
+            });
+        } catch (ReplicaException | TransactionEndedException e) {
+            outcome.completeExceptionally(e);
         } catch (SQLException | TransactionLost | RuntimeException | Error e) {
             LOG.error("A transaction could not be committed", e);
-            told.complete(reply(
-                    log.isComplete ? Status.UNKNOWN : Status.GONE,
-                    "it could not be committed: " + e.getMessage(),
-                    List.of()));
+            String message = "it could not be committed: " + e.getMessage();
+            outcome.completeExceptionally(
+                    log.isComplete
+                            ? new ReplicaException.OutcomeUnknown(message)
+                            : new TransactionEndedException(message));
         }
     }
 
@@ -307,13 +201,15 @@ final class ServedTransaction {
     private TransactionReply afterFailure(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (cause instanceof ReplicaException.NoLeader) {
-            return reply(Status.GONE, "the leader changed", List.of());
+        if (cause instanceof TransactionEndedException) {
+            return reply(Status.GONE, String.valueOf(cause.getMessage()));
+        } else if (cause instanceof ReplicaException.NoLeader) {
+            return reply(Status.GONE, "the leader changed");
         }
         boolean notDone = cause instanceof ReplicaException && !(cause instanceof ReplicaException.OutcomeUnknown);
         return notDone
-                ? reply(Status.GONE, "it could not be committed: " + cause.getMessage(), List.of())
-                : reply(Status.UNKNOWN, String.valueOf(cause.getMessage()), List.of());
+                ? reply(Status.GONE, "it could not be committed: " + cause.getMessage())
+                : reply(Status.UNKNOWN, String.valueOf(cause.getMessage()));
     }
 
     /** The log, for as long as this transaction holds the write lock. */
@@ -343,17 +239,35 @@ final class ServedTransaction {
         return live.endReason() != null;
     }
 
-    /**
-     * Whether the transaction is over and nobody has asked about it for the given time. A forgotten transaction is
-     * never appended; its session's node relies on that.
-     */
-    boolean isForgettable(long nowNanos, Duration memory) {
-        return isOver() && !committing && running == null && nowNanos - usedNanos > memory.toNanos();
+    /** Whether the transaction is over, and no request or COMMIT of it is under way. */
+    boolean isSettled() {
+        return isOver() && !committing && running == null;
+    }
+
+    boolean isCommitting() {
+        return committing;
+    }
+
+    /** Returns the beginning of its first statement other than BEGIN; empty if there was none yet. */
+    String firstStatement() {
+        return firstStatement;
+    }
+
+    /** When its last request came or was answered. */
+    long usedNanos() {
+        return usedNanos;
+    }
+
+    boolean holdsLock() {
+        return live.lock() != null && !isOver();
     }
 
     boolean holdsOthersUp() {
         WriteLock<?> lock = live.lock();
-        return lock != null && lock.isContended() && !committing;
+        return lock != null
+                && !committing
+                && !isOver()
+                && (lock.isContended() || leader.writer().hasWaiting());
     }
 
     boolean isAnswering() {
@@ -367,20 +281,24 @@ final class ServedTransaction {
     /**
      * Returns why the transaction must end now, or null if it may continue.
      *
-     * @param awaited whether the apply worker is waiting to apply an entry. While this node leads, that happens only
-     *     for membership changes
+     * @param awaited whether the apply worker is waiting to apply an entry. While a transaction has the write lock, that
+     *     happens only for membership changes
      */
     @Nullable
-    String overdue(long nowNanos, TransactionLimits limits, boolean awaited) {
+    String overdue(long nowNanos, TransactionLimits limits, BooleanSupplier awaited) {
         TransactionRequest request = running;
-        boolean works = !committing && !waiting; // read before usedNanos, which is reset after a wait
+        boolean works = !committing && !runner.isWaiting();
         WriteLock<?> lock = live.lock();
-        if (lock != null && !committing && (awaited || lock.isOver())) {
+        // Read in this order, as the transaction may release its lock meanwhile.
+        if (lock != null && !committing && (awaited.getAsBoolean() || lock.isOver()) && lock == live.lock()) {
             return lock.isOver()
                     ? "the leader changed"
                     : "another entry of the log had to be applied, as a change of the members";
         }
-        long idleMillis = (nowNanos - usedNanos) / 1_000_000;
+        if (live.isParked() && !committing && !leader.replicator().leadership().leadsIn(live.term())) {
+            return "the leader changed";
+        }
+        long idleMillis = Math.min(nowNanos - usedNanos, nowNanos - runner.waitEndNanos()) / 1_000_000;
         if (request != null) {
             tookTooLong |= works && idleMillis > request.work().toMillis();
             return tookTooLong
@@ -394,9 +312,10 @@ final class ServedTransaction {
         if ((nowNanos - startNanos) / 1_000_000 > limits.totalMillis()) {
             return "it lasted longer than " + limits.totalMillis() + " ms (transactionMs)";
         }
-        return lock != null && lock.isContended() && idleMillis > limits.contendedIdleMillis()
+        return idleMillis > limits.contendedIdleMillis() && holdsOthersUp()
                 ? "it was idle for more than " + limits.contendedIdleMillis()
-                        + " ms while others waited to write (transactionIdleContendedMs)"
+                        + " ms while others waited to write (transactionIdleContendedMs). With BEGIN CONCURRENT, or"
+                        + " begin=concurrent in a JDBC URL, a write doesn't make others wait"
                 : null;
     }
 }

@@ -2,9 +2,9 @@ package io.lightraft.sql.transaction;
 
 import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
@@ -71,9 +71,13 @@ public final class TransactionClient implements TransactionEnvironment {
         this.fates = fates;
     }
 
-    /** Opens a transaction. The leader learns of it only with its first statement. */
-    public ClientTransaction open(SessionValues session) {
-        return new ClientTransaction(this, session);
+    /**
+     * Opens a transaction. The leader learns of it only with its first statement.
+     *
+     * @param client says who uses the session, for operators
+     */
+    public ClientTransaction open(SessionValues session, Supplier<String> client) {
+        return new ClientTransaction(this, session, client);
     }
 
     @Override
@@ -88,13 +92,13 @@ public final class TransactionClient implements TransactionEnvironment {
 
     @Override
     public @Nullable NodeId leader() {
-        return replicator.status().leaderId();
+        return replicator.leadership().leaderId();
     }
 
     @Override
     public boolean leadsStill(NodeId host, long term) {
-        ReplicaStatus status = replicator.status();
-        return status.term() == term && host.equals(status.leaderId());
+        Leadership leadership = replicator.leadership();
+        return leadership.term() == term && host.equals(leadership.leaderId());
     }
 
     /**
@@ -144,6 +148,21 @@ public final class TransactionClient implements TransactionEnvironment {
             }
         } catch (ReplicaException.Stopped e) {
             // This node's own transactions end with it.
+        }
+    }
+
+    @Override
+    public void waitUntilApplied(long index, Duration timeout) {
+        if (index != 0 && here.appliedIndex() >= index) {
+            return;
+        }
+        try {
+            (index == 0 ? replicator.readIndex(timeout) : replicator.awaitApplied(index, timeout))
+                    .get(timeout.toMillis() + 1, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            // The entry is committed all the same.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

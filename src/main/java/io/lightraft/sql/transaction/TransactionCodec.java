@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,10 +18,23 @@ import tools.jackson.databind.json.JsonMapper;
 /** Encodes requests and replies as JSON. Statements and results use their binary encoding, in base64. */
 final class TransactionCodec {
 
+    /** @param options null from an older release */
     private record Request(
-            UUID transaction, long sequence, Kind kind, byte[] command, Duration timeout, Duration work) {}
+            UUID transaction,
+            long sequence,
+            Kind kind,
+            byte[] command,
+            Duration timeout,
+            Duration work,
+            TransactionRequest.@Nullable Options options) {}
 
-    private record Reply(Status status, String message, byte[] results, long term) {}
+    /** @param index null from an older release */
+    private record Reply(
+            Status status,
+            String message,
+            byte[] results,
+            long term,
+            @Nullable Long index) {}
 
     /** Accepts strings of any length, as the size of a body is limited before it gets here. */
     private final JsonMapper json = JsonMapper.builder(JsonFactory.builder()
@@ -37,7 +51,8 @@ final class TransactionCodec {
                 request.kind(),
                 CommandCodec.encode(request.command()),
                 request.timeout(),
-                request.work()));
+                request.work(),
+                request.options()));
     }
 
     /**
@@ -52,7 +67,8 @@ final class TransactionCodec {
                     request.kind,
                     (Command.Write) CommandCodec.decode(ByteBuffer.wrap(request.command)),
                     request.timeout,
-                    request.work);
+                    request.work,
+                    Objects.requireNonNullElse(request.options, TransactionRequest.Options.NONE));
         } catch (RuntimeException e) {
             throw new IOException("not a request of a transaction, as this release has them: " + e.getMessage(), e);
         }
@@ -60,7 +76,7 @@ final class TransactionCodec {
 
     byte[] encode(TransactionReply reply) {
         byte[] results = Objects.requireNonNull(ResultCodec.encode(reply.results(), Integer.MAX_VALUE));
-        return json.writeValueAsBytes(new Reply(reply.status(), reply.message(), results, reply.term()));
+        return json.writeValueAsBytes(new Reply(reply.status(), reply.message(), results, reply.term(), reply.index()));
     }
 
     /**
@@ -69,7 +85,12 @@ final class TransactionCodec {
     TransactionReply reply(byte[] bytes) throws IOException {
         try {
             Reply reply = json.readValue(bytes, Reply.class);
-            return new TransactionReply(reply.status, reply.message, ResultCodec.decode(reply.results), reply.term);
+            return new TransactionReply(
+                    reply.status,
+                    reply.message,
+                    ResultCodec.decode(reply.results),
+                    reply.term,
+                    Objects.requireNonNullElse(reply.index, 0L));
         } catch (RuntimeException e) {
             throw new IOException("not a reply about a transaction, as this release has them: " + e.getMessage(), e);
         }

@@ -9,14 +9,15 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.ClusterLimits;
 import io.lightraft.sql.file.WriteConnection;
 import io.lightraft.sql.file.WriteGate;
+import io.lightraft.sql.rowid.RowidInserts;
 import io.lightraft.sql.state.CommandExecutor;
 import io.lightraft.sql.state.ShadowTables;
 import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.sql.table.IdempotencyStore;
-import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A connection that runs interactive transactions, one after the other. It is set up like the writer's. */
@@ -25,50 +26,53 @@ final class TransactionConnection {
     /** A statement that takes SQLite's write lock and changes nothing. */
     private static final String UPGRADE = "UPDATE main._lightraft_state SET id = id WHERE 0";
 
-    private final SqliteStateMachine machine;
+    /** The generation of the {@link WriteGate} in which it was opened. */
+    final int generation;
+
     private final WriteConnection writer;
     private final CommandExecutor executor;
     private final ClusterLimits limits;
     private final WriteGate gate;
-    private final int generation;
-    private final Consumer<TransactionConnection> giveBack;
+    private @Nullable RowidInserts inserts;
+    private @Nullable ObjLongConsumer<String> onRowWritten;
     private volatile boolean broken;
 
-    /**
-     * @param giveBack receives the connection when its transaction is over
-     */
-    TransactionConnection(SqliteStateMachine machine, Consumer<TransactionConnection> giveBack) throws SQLException {
-        this.machine = machine;
-        this.giveBack = giveBack;
+    TransactionConnection(SqliteStateMachine machine) throws SQLException {
         gate = machine.writeGate();
-        limits = machine.limits();
         generation = gate.generation();
+        limits = machine.limits();
         writer = new WriteConnection(machine.file(), limits);
+        inserts = new RowidInserts(writer);
         try {
             executor = new CommandExecutor(writer);
         } catch (SQLException e) {
             writer.close();
             throw e;
         }
+        writer.onRowWritten((table, rowid) -> {
+            if (onRowWritten != null) {
+                onRowWritten.accept(table, rowid);
+            }
+        });
     }
 
     /**
-     * Returns this connection, or a fresh replacement if the writer now plans statements differently. SQLite tells
-     * other connections about a new schema, but not about new statistics.
+     * Begins a SQLite transaction.
+     *
+     * @param writes whether to take SQLite's write lock at once; the caller must have entered the gate then
      */
-    TransactionConnection current() throws SQLException {
-        if (!isOutdated()) {
-            return this;
-        }
-        TransactionConnection fresh = new TransactionConnection(machine, giveBack);
-        close();
-        return fresh;
+    void begin(SessionValues session, boolean writes) throws SQLException {
+        writer.settings().use(settings(session));
+        writer.execute(writes ? "BEGIN IMMEDIATE" : "BEGIN");
     }
 
-    void begin(SessionValues session) throws SQLException {
-        Settings settings = session.settings();
-        writer.settings().use(settings != null ? settings : limits.settings());
-        writer.execute("BEGIN");
+    Settings settings(SessionValues session) {
+        Settings own = session.settings();
+        return own != null ? own : limits.settings();
+    }
+
+    /** Gives the statements that follow the values of a session. */
+    void start(SessionValues session) throws SQLException {
         // Reading the rowid takes the snapshot, so do it only for a session without a rowid of its own.
         executor.start(
                 session,
@@ -78,7 +82,7 @@ final class TransactionConnection {
     /** Takes SQLite's write lock. Returns false if the snapshot is stale. */
     boolean takeWriteLock() throws SQLException {
         if (generation != gate.generation()) {
-            return false; // the generation changed between the check in current() and the snapshot
+            return false;
         }
         try {
             writer.execute(UPGRADE);
@@ -98,7 +102,7 @@ final class TransactionConnection {
     /** The results of an earlier write with that key, null if there was none. */
     @Nullable
     List<StatementResult> known(IdempotencyKey key) throws SQLException {
-        return IdempotencyStore.find(writer.connection(), key);
+        return IdempotencyStore.find(writer, key);
     }
 
     /** Checks a write against the transaction's schema. Returns why it is refused, or null if it may run. */
@@ -107,9 +111,19 @@ final class TransactionConnection {
         return ShadowTables.complaint(writer.connection(), sql);
     }
 
+    /** Notes that what the connection knows of the schema will be no good any more, nor for the next transaction. */
+    void willChangeSchema() {
+        broken = true;
+        inserts = null;
+    }
+
+    /** Returns null after a schema change. */
+    @Nullable
+    RowidInserts inserts() {
+        return inserts;
+    }
+
     StatementResult write(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
-        // After a schema change, the connection's cached schema is no good for the next transaction.
-        broken |= SqlHead.of(recorded.statement().sql()).changesSchema();
         return executor.step(recorded);
     }
 
@@ -118,9 +132,29 @@ final class TransactionConnection {
         return executor.read(recorded);
     }
 
+    /** Runs one of Lightraft's own statements. */
+    void execute(String sql) throws SQLException {
+        writer.execute(sql);
+    }
+
+    /** Makes statements throw SQLITE_INTERRUPT once a condition holds. */
+    void stopWhen(BooleanSupplier condition) {
+        executor.stopWhen(condition);
+    }
+
+    /** Sets who is told of written rows; see {@link WriteConnection#onRowWritten}. */
+    void onRowWritten(@Nullable ObjLongConsumer<String> listener) {
+        onRowWritten = listener;
+    }
+
     /** Whether this connection plans statements differently from a fresh one. */
     boolean needsReopen() {
         return writer.needsReopen();
+    }
+
+    /** Whether the statements so far have left the connection as it was when the SQLite transaction began. */
+    boolean isUnchanged() {
+        return !isOutdated() && writer.settings().areUnchanged();
     }
 
     /** Interrupts the running statement, if any. May be called by any thread. */
@@ -133,20 +167,21 @@ final class TransactionConnection {
         }
     }
 
-    /** Rolls back the transaction, if it has begun, and gives the connection back. */
-    void release(boolean begun) {
+    /** Rolls back the SQLite transaction, if there is one. */
+    void rollback() {
+        stopWhen(WorkLimit.NONE);
+        onRowWritten = null;
         try {
-            if (begun) {
-                writer.rollback();
-                writer.settings().forget();
-            }
+            writer.rollback();
         } catch (SQLException e) {
             broken = true;
         }
-        giveBack.accept(this);
     }
 
-    /** Whether the connection must not be reused: it was interrupted, or no longer behaves like the writer's. */
+    /**
+     * Whether the connection must not be reused: it was interrupted, or no longer behaves like the writer's. SQLite
+     * tells other connections about a new schema, but not about new statistics.
+     */
     boolean isOutdated() {
         return broken || writer.needsReopen() || generation != gate.generation();
     }

@@ -34,6 +34,13 @@ interface TransactionEnvironment {
     /** Sends a request without waiting for a reply. If it is lost, the host will notice the session's silence. */
     void send(NodeId host, TransactionRequest request);
 
+    /**
+     * Waits until this node has applied an entry that is committed, or until the timeout.
+     *
+     * @param index at or after that entry; 0 if it is not known
+     */
+    void waitUntilApplied(long index, Duration timeout);
+
     /** Waits until this node has applied everything now in the leader's log. Returns false on a timeout. */
     boolean catchUp(Duration timeout);
 }

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param message the reason, for a status that has one; otherwise empty
  * @param results the results of the statements that were run, in order
- * @param term the term in which the transaction has the write lock; 0 as long as it only reads
+ * @param term the term of the transaction's first write; 0 as long as it only reads
+ * @param index after a COMMIT, an index up to which the log contains it; 0 if that is not known
  */
-public record TransactionReply(Status status, String message, List<StatementResult> results, long term) {
+public record TransactionReply(Status status, String message, List<StatementResult> results, long term, long index) {
 
     /** SQLite's code for a foreign key violation, which deferred keys report at COMMIT. */
     private static final int FOREIGN_KEY = 787;
@@ -22,7 +23,7 @@ public record TransactionReply(Status status, String message, List<StatementResu
     public enum Status {
         /** The transaction goes on. */
         OPEN,
-        /** SQLite rolled the transaction back. The last result is the failure that caused it. */
+        /** SQLite or a conflict rolled the transaction back. The last result is the failure that caused it. */
         ENDED,
         /** The transaction was rolled back; the message says why. */
         GONE,
@@ -36,6 +37,14 @@ public record TransactionReply(Status status, String message, List<StatementResu
         COMMITTED,
         /** The transaction may or may not be committed. */
         UNKNOWN
+    }
+
+    public TransactionReply(Status status, String message, List<StatementResult> results, long term) {
+        this(status, message, results, term, 0);
+    }
+
+    TransactionReply appliedAt(long appliedIndex) {
+        return new TransactionReply(status, message, results, term, appliedIndex);
     }
 
     static TransactionReply of(Status status, String message) {

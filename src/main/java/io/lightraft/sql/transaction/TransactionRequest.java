@@ -14,7 +14,13 @@ import java.util.UUID;
  * @param work how long the statements may run
  */
 record TransactionRequest(
-        UUID transaction, long sequence, Kind kind, Command.Write command, Duration timeout, Duration work) {
+        UUID transaction,
+        long sequence,
+        Kind kind,
+        Command.Write command,
+        Duration timeout,
+        Duration work,
+        Options options) {
 
     enum Kind {
         RUN,
@@ -23,8 +29,39 @@ record TransactionRequest(
         CLOSE
     }
 
+    /** What a request asks of the write lock, before its statements run. */
+    enum Locking {
+        AS_NEEDED,
+        /** Takes the lock, as for FOR UPDATE. */
+        WAIT,
+        /** Takes the lock unless another transaction has it. */
+        NOWAIT,
+        /** Releases the lock, and continues as a concurrent transaction. */
+        RELEASE
+    }
+
+    /**
+     * What a leader of an older release ignores. It runs the transaction as a deferred one then.
+     *
+     * @param client who uses the session, for operators; empty after the first request
+     */
+    record Options(boolean concurrent, Locking locking, String client) {
+        static final Options NONE = new Options(false, Locking.AS_NEEDED, "");
+    }
+
+    TransactionRequest(
+            UUID transaction, long sequence, Kind kind, Command.Write command, Duration timeout, Duration work) {
+        this(transaction, sequence, kind, command, timeout, work, Options.NONE);
+    }
+
+    /** A request that only takes the write lock. */
+    TransactionRequest forLock() {
+        Options locking = new Options(false, Locking.WAIT, "");
+        return new TransactionRequest(transaction, sequence, Kind.RUN, Command.Write.EMPTY, timeout, work, locking);
+    }
+
     /** The same request with another timeout. */
     TransactionRequest within(Duration newTimeout) {
-        return new TransactionRequest(transaction, sequence, kind, command, newTimeout, work);
+        return new TransactionRequest(transaction, sequence, kind, command, newTimeout, work, options);
     }
 }

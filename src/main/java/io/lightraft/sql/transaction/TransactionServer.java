@@ -2,23 +2,23 @@ package io.lightraft.sql.transaction;
 
 import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
-import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.RepeatedTask;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.command.CommandCodec;
-import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.Directories;
 import io.lightraft.sql.file.FileUser;
 import io.lightraft.sql.file.NodeFault;
+import io.lightraft.sql.rowid.RowidReservations;
+import io.lightraft.sql.rowid.TransactionRowids;
 import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.sql.transaction.TransactionReply.Status;
 import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,7 +43,6 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TransactionServer.class);
 
     private static final int MAX_OPEN = 256;
-    private static final int MAX_IDLE_CONNECTIONS = 4;
     private static final long POLL_MILLIS = 50;
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
@@ -51,21 +52,32 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      */
     private static final Duration OUTCOME_LIFETIME = Duration.ofSeconds(60);
 
+    private static final int MAX_OUTCOMES = 5_000;
+
     private final Replicator<List<StatementResult>> replicator;
     private final SqliteStateMachine machine;
     private final TransactionLimits limits;
     private final long minFreeBytes;
     private final TransactionCodec codec = new TransactionCodec();
+    /** The transactions that are open, and those that are over but whose sessions don't know it yet. */
     private final Map<UUID, ServedTransaction> open = new ConcurrentHashMap<>();
-    private final Deque<TransactionConnection> idle = new ArrayDeque<>();
+    /** The transactions whose COMMIT was answered, oldest first. */
+    private final Map<UUID, ServedTransaction> answered = Collections.synchronizedMap(new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<UUID, ServedTransaction> eldest) {
+            return size() > MAX_OUTCOMES;
+        }
+    });
+
+    private final AtomicInteger openCount = new AtomicInteger();
+    private final RowidReservations reservations = new RowidReservations();
+    private final TransactionStats stats = new TransactionStats();
+    private final TransactionConnections connections;
+    private final LeaderServices services;
     private final TransactionTime time;
     private final ScheduledThreadPoolExecutor clock;
     /** The threads that append long transactions to the log. */
     private final ExecutorService appenders;
-
-    private int lent;
-    /** Why no transaction can begin now; null if they can. */
-    private @Nullable String closedFor;
 
     /**
      * Creates the server, and starts checking for overdue transactions.
@@ -97,6 +109,23 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         machine.addUser(this);
         clock = new ScheduledThreadPoolExecutor(1, task -> thread(task, "transactions-"));
         appenders = Executors.newCachedThreadPool(task -> thread(task, "long-commit-"));
+        connections = new TransactionConnections(machine);
+        machine.onRowWritten((table, rowid) -> reservations.written(table, rowid, null));
+        SharedWriter writer = new SharedWriter(
+                connections,
+                machine.writeGate(),
+                "shared-writer-" + machine.file().getFileName());
+        Supplier<GroupCheck> checks =
+                () -> new GroupCheck(connections, reservations, stats, !machine.allowsGroupCommit());
+        services = new LeaderServices(
+                replicator,
+                writer,
+                new GroupCommit(replicator, writer, checks, stats),
+                stats,
+                time,
+                appenders,
+                machine::appliedIndex,
+                () -> open.values().stream().anyMatch(ServedTransaction::holdsLock));
     }
 
     private Thread thread(Runnable task, String name) {
@@ -129,69 +158,70 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             }
             return TransactionReply.of(Status.GONE, "");
         }
-        ServedTransaction served = open.get(request.transaction());
+        ServedTransaction served = find(request.transaction());
         if (served == null && request.sequence() != 1) {
             return TransactionReply.of(Status.NOT_KNOWN, "the leader does not know it any more");
         }
-        if (served == null && replicator.status().role() != NodeRole.LEADER) {
+        if (served == null && !replicator.leadership().isLeader()) {
             return TransactionReply.of(Status.NOT_LEADER, "");
         }
         try {
-            return (served != null ? served : open(origin, request)).answer(request);
-        } catch (SQLException e) {
-            return TransactionReply.of(Status.GONE, "the leader can't open its database: " + SqlErrors.message(e));
+            served = served != null ? served : open(origin, request);
         } catch (ReplicaException.Busy e) {
             return TransactionReply.of(Status.GONE, String.valueOf(e.getMessage()));
         }
+        TransactionReply reply = served.answer(request);
+        if (request.kind() == TransactionRequest.Kind.COMMIT && served.isSettled()) {
+            answered.put(request.transaction(), served);
+            open.remove(request.transaction());
+        }
+        return reply;
+    }
+
+    private @Nullable ServedTransaction find(UUID transaction) {
+        ServedTransaction served = open.get(transaction);
+        return served != null ? served : answered.get(transaction);
     }
 
     /** How many transactions are open here; none unless this node leads. May be called by any thread. */
     public long openTransactions() {
-        return open.values().stream().filter(served -> !served.isOver()).count();
+        return openCount.get();
     }
 
-    private synchronized ServedTransaction open(NodeId origin, TransactionRequest request) throws SQLException {
-        ServedTransaction known = open.get(request.transaction());
+    public TransactionStats stats() {
+        return stats;
+    }
+
+    long appliedIndex() {
+        return machine.appliedIndex();
+    }
+
+    private synchronized ServedTransaction open(NodeId origin, TransactionRequest request) {
+        ServedTransaction known = find(request.transaction());
         if (known != null) {
             return known;
         }
+        String closedFor = connections.closedFor();
         if (closedFor != null) {
             throw new ReplicaException.Busy(closedFor);
         }
         if (machine.rules().inForce().getAsInt() < CommandCodec.TRANSACTION_FORMAT) {
             throw new ReplicaException.Busy("some node of the cluster runs an older release; upgrade all of them");
         }
-        if (openTransactions() >= MAX_OPEN) {
+        if (openCount.get() >= MAX_OPEN) {
             throw new ReplicaException.Busy(MAX_OPEN + " transactions are open in the cluster already");
         }
-        TransactionConnection connection = idle.pollFirst();
-        if (connection != null && connection.isOutdated()) {
-            connection.close();
-            connection = null;
-        }
-        if (connection == null) {
-            connection = new TransactionConnection(machine, this::takeBack);
-        }
-        lent++;
-        ServedTransaction served = new ServedTransaction(
-                origin,
-                replicator,
-                new LiveTransaction(
-                        connection, machine.writeGate(), request.command().session(), limits.recordedBytes()),
-                time,
-                appenders);
+        openCount.incrementAndGet();
+        LiveTransaction live = new LiveTransaction(
+                new Transcript(request.command().session(), new TransactionRowids(reservations)),
+                connections,
+                machine.writeGate(),
+                limits.recordedBytes(),
+                openCount::decrementAndGet);
+        ServedTransaction served =
+                new ServedTransaction(origin, request.options().client(), live, services);
         open.put(request.transaction(), served);
         return served;
-    }
-
-    private synchronized void takeBack(TransactionConnection connection) {
-        lent--;
-        notifyAll();
-        if (closedFor != null || connection.isOutdated() || idle.size() >= MAX_IDLE_CONNECTIONS) {
-            connection.close();
-        } else {
-            idle.addFirst(connection);
-        }
     }
 
     /** Ends overdue transactions, and forgets those that have long been over. */
@@ -205,18 +235,29 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         ? "it would have filled the leader's disk"
                         : served.holdsOthersUp() && gone.contains(served.origin)
                                 ? "its node can't be reached, and others waited to write"
-                                : served.overdue(
-                                        now, limits, machine.writeGate().isAwaited());
+                                : served.overdue(now, limits, machine.writeGate()::isAwaited);
                 if (reason != null) {
                     served.live.close(reason);
                 }
             } catch (RuntimeException e) { // the next check must still run
                 log.error("a transaction could not be ended", e);
             }
-            if (served.isForgettable(now, OUTCOME_LIFETIME)) {
+            if (isForgettable(served, now)) {
                 open.remove(name);
             }
         });
+        synchronized (answered) {
+            Iterator<ServedTransaction> oldest = answered.values().iterator();
+            while (oldest.hasNext() && isForgettable(oldest.next(), now)) {
+                oldest.remove();
+            }
+        }
+        connections.shrink();
+    }
+
+    /** A forgotten transaction is never appended; its session's node relies on that. */
+    private static boolean isForgettable(ServedTransaction served, long nowNanos) {
+        return served.isSettled() && nowNanos - served.usedNanos() > OUTCOME_LIFETIME.toNanos();
     }
 
     private Set<NodeId> unreachable() {
@@ -241,34 +282,25 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     }
 
     @Override
-    public synchronized void resume() {
-        closedFor = null;
+    public void resume() {
+        connections.reopen();
     }
 
     /** Ends all transactions, and closes their connections to the database file. */
     private void endAll(String reason) {
         synchronized (this) {
-            closedFor = reason;
+            connections.close(reason);
         }
         Deadline deadline = Deadline.in(END_TIMEOUT);
-        while (true) {
-            open.values().forEach(served -> served.live.close(reason));
-            synchronized (this) {
-                idle.forEach(TransactionConnection::close);
-                idle.clear();
-                if (lent == 0) {
-                    return;
-                }
+        try {
+            do {
                 if (deadline.hasPassed()) {
                     throw new NodeFault("a transaction on " + machine.file() + " does not end. Start the node again.");
                 }
-                try {
-                    wait(POLL_MILLIS);
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                    return;
-                }
-            }
+                open.values().forEach(served -> served.live.close(reason));
+            } while (!connections.awaitClosed(POLL_MILLIS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -278,6 +310,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             endAll("the leader is shutting down");
             clock.shutdownNow();
             appenders.shutdown();
+            services.writer().close();
         }
     }
 }

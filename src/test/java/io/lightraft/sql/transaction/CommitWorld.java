@@ -32,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -255,6 +256,12 @@ final class CommitWorld
     }
 
     @Override
+    public void waitUntilApplied(long index, Duration timeout) {
+        deliver();
+        nanos += cutOff ? timeout.toNanos() : 0;
+    }
+
+    @Override
     public boolean catchUp(Duration timeout) {
         somethingHappens();
         if (cutOff) {
@@ -343,6 +350,11 @@ final class CommitWorld
                 commitPending();
             }
             return entry.result;
+        }
+
+        @Override
+        public List<CompletableFuture<List<StatementResult>>> appendAll(List<LongFunction<byte[]>> commands) {
+            throw new AssertionError("only transactions that hold the lock commit here");
         }
 
         @Override

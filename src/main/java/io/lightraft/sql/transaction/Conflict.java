@@ -1,0 +1,54 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.Token;
+import org.springframework.util.StringUtils;
+
+/**
+ * Why a transaction can't continue at a later point than it began.
+ *
+ * @param statement the statement that would answer differently now; empty if no statement is to blame
+ */
+record Conflict(String cause, String statement) {
+
+    static final Conflict SCHEMA =
+            new Conflict("the schema, its statistics or the cluster's settings have changed", "");
+    static final Conflict TOO_MUCH_READ = new Conflict("it has read too much to be checked again", "");
+
+    private static final int MAX_SHOWN_CHARS = 300;
+
+    static Conflict ofAnswer(String sql) {
+        return new Conflict("this statement would give a different result now", sql);
+    }
+
+    static Conflict ofWork(String sql) {
+        return new Conflict("it took too long to check this statement again", sql);
+    }
+
+    static Conflict ofRowid(String table) {
+        return new Conflict("another write has taken a rowid that was reserved in " + Token.quoted(table), "");
+    }
+
+    /** The failure of a deferred transaction, which keeps its snapshot. */
+    StatementResult.Failed ofSnapshot() {
+        return new StatementResult.Failed(
+                SqlErrors.BUSY_SNAPSHOT,
+                "database is locked: another write came since this transaction began to read, and " + describe()
+                        + ". ROLLBACK and begin it again.");
+    }
+
+    /** The failure of a concurrent transaction, which is over. */
+    StatementResult.Failed ofConcurrent() {
+        return new StatementResult.Failed(
+                SqlErrors.BUSY_SNAPSHOT,
+                "conflict with another write: " + describe() + ". The transaction was rolled back; retry it.");
+    }
+
+    private String describe() {
+        return statement.isEmpty()
+                ? cause
+                : cause + ": " + StringUtils.truncate(SqlText.parse(statement).shown(), MAX_SHOWN_CHARS);
+    }
+}

@@ -1,0 +1,188 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.rowid.RowidReservations;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks one group of concurrent transactions: replays each on top of those before it, and rolls everything back. The
+ * caller holds the write lock and has entered the gate.
+ */
+final class GroupCheck {
+
+    private static final String SAVEPOINT = "SAVEPOINT _lightraft_member";
+    private static final String ROLLBACK_TO = "ROLLBACK TO _lightraft_member";
+    private static final String RELEASE = "RELEASE _lightraft_member";
+
+    /** The apply worker, and with it every read, waits for the check. So a group ends after this much work. */
+    private static final Duration MAX_WORK = Duration.ofMillis(50);
+
+    /**
+     * A member whose answers all came out the same.
+     *
+     * @param base the {@code last_sql_index} before the group
+     */
+    record Passed(GroupCommit.Member member, Transcript transcript, long base) {
+
+        byte[] command(long ownBase) {
+            List<byte[]> pieces = transcript.command(member.key(), ownBase);
+            ByteBuffer command = ByteBuffer.allocate(
+                    pieces.stream().mapToInt(piece -> piece.length).sum());
+            pieces.forEach(command::put);
+            return command.array();
+        }
+    }
+
+    private final TransactionConnections connections;
+    private final RowidReservations reservations;
+    private final TransactionStats stats;
+    private final boolean oneByOne;
+    private final WorkLimit limit = new WorkLimit(MAX_WORK);
+    private final List<Passed> passed = new ArrayList<>();
+    private @Nullable TransactionConnection connection;
+    private long base;
+    private long bytes;
+
+    /**
+     * @param oneByOne whether a group has only one member: under older rules, or if the schema has keys that only the
+     *     apply worker's COMMIT checks
+     */
+    GroupCheck(
+            TransactionConnections connections,
+            RowidReservations reservations,
+            TransactionStats stats,
+            boolean oneByOne) {
+        this.connections = connections;
+        this.reservations = reservations;
+        this.stats = stats;
+        this.oneByOne = oneByOne;
+    }
+
+    /**
+     * Returns the members to append, in order, and completes the outcomes of those that fail.
+     *
+     * @param candidates afterwards has those that are left for the next group
+     */
+    List<Passed> check(Deque<GroupCommit.Member> candidates, long term) {
+        try {
+            while (!candidates.isEmpty() && hasRoomFor(candidates.getFirst())) {
+                GroupCommit.Member member = candidates.removeFirst();
+                try {
+                    if (member.live().term() != term) {
+                        throw new TransactionEndedException("the leader changed");
+                    }
+                    if (!check(member, candidates.isEmpty())) {
+                        startAgain(candidates);
+                    }
+                } catch (TransactionEndedException e) {
+                    member.outcome().completeExceptionally(e);
+                } catch (SQLException e) {
+                    member.outcome()
+                            .completeExceptionally(new TransactionEndedException(
+                                    "SQLite failed on the leader: " + SqlErrors.message(e)));
+                    startAgain(candidates);
+                }
+            }
+            return handOver(candidates);
+        } finally {
+            rollback();
+        }
+    }
+
+    private boolean hasRoomFor(GroupCommit.Member next) {
+        TransactionConnection shared = connection;
+        if (shared == null || passed.isEmpty()) {
+            rollback(); // a member that failed may have had other settings
+            return true;
+        }
+        return !oneByOne
+                && shared.isUnchanged()
+                && bytes < Command.PART_BYTES
+                && !limit.getAsBoolean()
+                && shared.settings(next.live().session).equals(shared.settings(passed.get(0).transcript.session));
+    }
+
+    /** Returns false if the connection can't be used for the other members, as they may have been rolled back. */
+    private boolean check(GroupCommit.Member member, boolean isLast) throws SQLException, TransactionEndedException {
+        Transcript transcript = member.live().transcript();
+        TransactionConnection shared = connection;
+        if (shared == null) {
+            shared = connections.begin(transcript.session, true);
+            connection = shared;
+            base = shared.lastSqlIndex();
+        } else {
+            shared.start(transcript.session);
+        }
+        List<StatementResult> known = shared.known(member.key());
+        if (known != null) { // its entry would not run, and would take the later members with it
+            member.outcome().complete(known);
+            return true;
+        }
+        if (!(passed.isEmpty() && isLast && transcript.isValidAt(shared, base))) {
+            shared.execute(SAVEPOINT);
+            shared.onRowWritten((table, rowid) -> reservations.written(table, rowid, transcript.rowids));
+            Conflict conflict = transcript.replay(shared, passed.isEmpty() ? base : -1);
+            if (conflict != null) {
+                stats.conflict(conflict);
+                member.outcome().complete(List.of(conflict.ofConcurrent()));
+                return undo(shared);
+            }
+            shared.execute(RELEASE);
+        }
+        passed.add(new Passed(member, transcript, base));
+        bytes += transcript.loggedBytes();
+        return true;
+    }
+
+    private static boolean undo(TransactionConnection shared) {
+        try {
+            shared.execute(ROLLBACK_TO);
+            shared.execute(RELEASE);
+            return true;
+        } catch (SQLException e) {
+            return false; // the member has ended the SQLite transaction
+        }
+    }
+
+    private void startAgain(Deque<GroupCommit.Member> candidates) {
+        rollback();
+        bytes = 0;
+        keepFirst(0, candidates);
+    }
+
+    /** Claims the members for the log. If one has ended meanwhile, those after it have to be checked without it. */
+    private List<Passed> handOver(Deque<GroupCommit.Member> candidates) {
+        for (int i = 0; i < passed.size(); i++) {
+            GroupCommit.Member member = passed.get(i).member;
+            try {
+                member.live().handOver();
+            } catch (TransactionEndedException e) {
+                member.outcome().completeExceptionally(e);
+                passed.remove(i);
+                keepFirst(i, candidates);
+            }
+        }
+        return passed;
+    }
+
+    private void keepFirst(int count, Deque<GroupCommit.Member> candidates) {
+        while (passed.size() > count) {
+            candidates.addFirst(passed.remove(passed.size() - 1).member);
+        }
+    }
+
+    private void rollback() {
+        if (connection != null) {
+            connections.release(connection);
+            connection = null;
+        }
+    }
+}

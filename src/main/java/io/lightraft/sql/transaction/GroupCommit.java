@@ -1,0 +1,160 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.Replicator;
+import io.lightraft.node.api.WriteLock;
+import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.StatementResult;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits concurrent transactions in groups. It takes the write lock, which waits until all earlier entries are applied.
+ * The {@link SharedWriter} then checks the waiting transactions ({@link GroupCheck}), and those that pass are appended
+ * together. Later arrivals form the next group. Thread-safe.
+ */
+final class GroupCommit {
+
+    private static final Logger log = LoggerFactory.getLogger(GroupCommit.class);
+
+    /**
+     * A transaction that wants to commit.
+     *
+     * @param outcome completed with the results of its entry, or with a conflict as its only result. It fails with a
+     *     {@link TransactionEndedException}, or as {@link WriteLock#append} does
+     */
+    record Member(
+            LiveTransaction live,
+            IdempotencyKey key,
+            Deadline deadline,
+            CompletableFuture<List<StatementResult>> outcome) {}
+
+    private final Replicator<List<StatementResult>> replicator;
+    private final SharedWriter writer;
+    private final Supplier<GroupCheck> checks;
+    private final TransactionStats stats;
+    private final Deque<Member> waiting = new ArrayDeque<>();
+    /** Whether the write lock is requested, or a group is being checked. */
+    private boolean active;
+
+    GroupCommit(
+            Replicator<List<StatementResult>> replicator,
+            SharedWriter writer,
+            Supplier<GroupCheck> checks,
+            TransactionStats stats) {
+        this.replicator = replicator;
+        this.writer = writer;
+        this.checks = checks;
+        this.stats = stats;
+    }
+
+    void add(Member member) {
+        synchronized (this) {
+            waiting.add(member);
+            if (active) {
+                return;
+            }
+            active = true;
+        }
+        requestLock();
+    }
+
+    /** Takes a member out of the queue. Returns false if it is too late: its outcome will be completed. */
+    synchronized boolean withdraw(Member member) {
+        return waiting.removeIf(other -> other == member);
+    }
+
+    private void requestLock() {
+        Member last;
+        synchronized (this) {
+            last = waiting.peekLast();
+            active = last != null;
+        }
+        if (last != null) {
+            replicator.lockWrites(last.deadline.remaining()).whenComplete((lock, failure) -> {
+                if (failure == null) {
+                    writer.runFirst(() -> commit(lock));
+                } else {
+                    refused(failure instanceof CompletionException ? failure.getCause() : failure);
+                }
+            });
+        }
+    }
+
+    private void refused(@Nullable Throwable failure) {
+        List<Member> failed = new ArrayList<>();
+        synchronized (this) {
+            boolean late = failure instanceof ReplicaException.Busy;
+            waiting.removeIf(member -> (!late || member.deadline.hasPassed()) && failed.add(member));
+        }
+        failed.forEach(member -> member.outcome.completeExceptionally(failure));
+        requestLock();
+    }
+
+    /** Runs on the writer's thread. */
+    private void commit(WriteLock<List<StatementResult>> lock) {
+        Deque<Member> candidates;
+        synchronized (this) {
+            candidates = new ArrayDeque<>(waiting);
+            waiting.clear();
+        }
+        List<Member> all = List.copyOf(candidates);
+        boolean appended = false;
+        try {
+            List<GroupCheck.Passed> group = checks.get().check(candidates, lock.term());
+            writer.leave(); // the apply worker needs the file next
+            if (!group.isEmpty()) {
+                appended = true;
+                append(lock, group);
+            }
+        } catch (RuntimeException | Error e) {
+            log.error("A group of transactions could not be committed", e);
+            Exception failure = appended
+                    ? new ReplicaException.OutcomeUnknown("the leader failed (" + e + ")")
+                    : new TransactionEndedException("the leader failed (" + e + "), and its log says more");
+            all.forEach(member -> member.outcome.completeExceptionally(failure));
+            candidates.clear();
+            appended = false;
+        } finally {
+            if (!appended) {
+                lock.release();
+            }
+            synchronized (this) {
+                candidates.descendingIterator().forEachRemaining(waiting::addFirst);
+            }
+            requestLock();
+        }
+    }
+
+    /** Each member is based on the one before it, so one that is not applied as checked takes the later ones with it. */
+    private void append(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
+        List<LongFunction<byte[]>> commands = new ArrayList<>();
+        for (GroupCheck.Passed passed : group) {
+            boolean isFirst = commands.isEmpty();
+            commands.add(previous -> passed.command(isFirst ? passed.base() : previous));
+        }
+        stats.committedGroup(group.size());
+        List<CompletableFuture<List<StatementResult>>> results = lock.appendAll(commands);
+        for (int i = 0; i < group.size(); i++) {
+            CompletableFuture<List<StatementResult>> outcome = group.get(i).member().outcome;
+            results.get(i).whenComplete((applied, failure) -> {
+                if (failure == null) {
+                    outcome.complete(applied);
+                } else {
+                    lock.release();
+                    outcome.completeExceptionally(failure);
+                }
+            });
+        }
+    }
+}

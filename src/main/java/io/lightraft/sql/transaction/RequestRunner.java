@@ -1,0 +1,383 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.Leadership;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.WriteLock;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.file.StatementCache;
+import io.lightraft.sql.rowid.TransactionRowids;
+import io.lightraft.sql.state.CommandExecutor.TransactionLost;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.SqlTexts;
+import io.lightraft.sql.transaction.TransactionReply.Status;
+import io.lightraft.sql.transaction.TransactionRequest.Locking;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the statements of one transaction's requests. For each it decides where it runs, and what it waits for first: a
+ * read point, the write lock, or its turn on the {@link SharedWriter}. Used by one thread at a time.
+ */
+final class RequestRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(RequestRunner.class);
+
+    private static final SqlTexts TEXTS = new SqlTexts();
+
+    /** How long a request may keep the shared writer, and with it the apply worker. After that it takes the lock. */
+    private static final Duration MAX_SHARED_WORK = Duration.ofMillis(200);
+
+    private final LiveTransaction live;
+    private final LeaderServices leader;
+    private boolean fresh;
+    private volatile boolean concurrent;
+    /** Why a deferred transaction can no longer write; null if it may try. */
+    private StatementResult.@Nullable Failed stale;
+
+    /** Whether the request is waiting for others. That doesn't count as work, and ends by itself at the deadline. */
+    private volatile boolean waiting;
+
+    private volatile long waitEndNanos;
+
+    RequestRunner(LiveTransaction live, LeaderServices leader) {
+        this.live = live;
+        this.leader = leader;
+        waitEndNanos = leader.time().nanoTime();
+    }
+
+    /** The statements of a request, and their results so far. */
+    private static final class Statements {
+
+        final Command.Write command;
+        final List<StatementResult> results = new ArrayList<>();
+        boolean stopped;
+        /** Whether the next statement has turned out to need the write lock. */
+        boolean needsLock;
+
+        Statements(Command.Write command) {
+            this.command = command;
+        }
+
+        boolean hasNext() {
+            return !stopped && results.size() < command.statements().size();
+        }
+
+        Statement next() {
+            return command.statements().get(results.size());
+        }
+
+        void answer(StatementResult result) {
+            results.add(result);
+            stopped = result instanceof StatementResult.Failed failed
+                    && (command.mode() != Command.Mode.EACH
+                            || SqlErrors.isOfLightraft(failed.code())); // as in an entry
+        }
+    }
+
+    /** @param tookTooLong whether the transaction was ended because the request ran for too long */
+    TransactionReply run(TransactionRequest request, BooleanSupplier tookTooLong) {
+        Statements statements = new Statements(request.command());
+        List<StatementResult> results = statements.results;
+        try {
+            return run(request, statements, Deadline.in(request.timeout()));
+        } catch (TransactionEndedException over) {
+            if (over.conflict != null) {
+                leader.stats().conflict(over.conflict);
+                results.add(over.conflict.ofConcurrent());
+            } else if (tookTooLong.getAsBoolean()) { // a retry would time out too
+                results.add(new StatementResult.Failed(SqlErrors.TIMED_OUT, String.valueOf(over.getMessage())));
+            } else {
+                return end(String.valueOf(over.getMessage()), results);
+            }
+            live.close(String.valueOf(over.getMessage()));
+            return reply(Status.ENDED, "", results);
+        } catch (TransactionLost lost) {
+            live.close("a statement rolled it back");
+            results.add(lost.failure);
+            return reply(Status.ENDED, "", results);
+        } catch (ReplicaException.NoLeader | ReplicaException.Stopped e) {
+            return end("the leader changed", results);
+        } catch (ReplicaException e) {
+            return reply(Status.NOT_DONE, String.valueOf(e.getMessage()), results);
+        } catch (SQLException e) {
+            return end("SQLite failed on the leader: " + SqlErrors.message(e), results);
+        } catch (RuntimeException | Error e) {
+            // Without an answer the request would be sent again, and its statements would run twice.
+            log.error("A transaction ends, as this node failed at one of its statements", e);
+            return end("the leader failed at a statement (" + e + "), and its log says more", results);
+        }
+    }
+
+    private TransactionReply run(TransactionRequest request, Statements statements, Deadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        Locking locking = request.options().locking();
+        concurrent |= request.options().concurrent() && stale == null;
+        if (locking == Locking.RELEASE) {
+            return releaseLock();
+        } else if (locking != Locking.AS_NEEDED) {
+            StatementResult.Failed failure = takeLock(locking, deadline);
+            if (failure != null) {
+                return reply(Status.OPEN, "", List.of(failure));
+            }
+        }
+        IdempotencyKey key = request.command().key();
+        while (statements.hasNext()) {
+            runNext(statements, key != null, deadline);
+            // With the write lock held, nobody else can store the key any more.
+            if (key != null && statements.results.size() == 1 && live.lock() != null) {
+                List<StatementResult> known = live.known(key);
+                if (known != null) {
+                    live.close("it was done before");
+                    return reply(Status.COMMITTED, "", known);
+                }
+            }
+        }
+        return reply(Status.OPEN, "", statements.results);
+    }
+
+    private TransactionReply end(String reason, List<StatementResult> results) {
+        live.close(reason);
+        return reply(Status.GONE, String.valueOf(live.endReason()), results);
+    }
+
+    private TransactionReply reply(Status status, String message, List<StatementResult> results) {
+        return new TransactionReply(status, message, results, live.term());
+    }
+
+    private static SqlText parse(Statement statement) {
+        List<SqlText> texts = StatementCache.accepts(statement.sql()) ? TEXTS.statements(statement.sql()) : List.of();
+        return texts.size() == 1 ? texts.get(0) : SqlText.parse(statement.sql());
+    }
+
+    /**
+     * Runs the next statement, and on the shared writer also those after it.
+     *
+     * @param kept whether the log keeps the results of statements that only read as well
+     */
+    private void runNext(Statements statements, boolean kept, Deadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        Statement statement = statements.next();
+        SqlText text = parse(statement);
+        if (text.kind() == Kind.NOTHING) {
+            statements.answer(StatementResult.NOTHING);
+            return;
+        }
+        boolean writes = isControl(text)
+                ? text.control().isBegin()
+                : kept || text.kind() == Kind.WRITE || text.kind() == Kind.TEMPORARY;
+        if (live.lock() == null && (writes || live.isParked())) {
+            if (concurrent && !kept && !statements.needsLock && canShare(statement, text, live.transcript())) {
+                runShared(statements, deadline);
+                return;
+            }
+            StatementResult.Failed failure = takeLock(Locking.WAIT, deadline);
+            if (failure != null) {
+                statements.answer(failure);
+                return;
+            }
+        }
+        awaitFreshness(deadline);
+        if (text.control().isBegin()) {
+            statements.answer(StatementResult.NOTHING);
+        } else if (isControl(text)) {
+            statements.answer(withoutCounts(live.write(statement, text.head())));
+            fresh = live.lock() != null; // it may not have taken the snapshot, so the next statement waits again
+        } else {
+            statements.answer(writes ? live.write(statement, text.head()) : live.read(statement));
+        }
+    }
+
+    private static boolean isControl(SqlText text) {
+        return text.kind() == Kind.CONTROL || text.kind() == Kind.SETTING;
+    }
+
+    private static StatementResult withoutCounts(StatementResult result) {
+        return result instanceof StatementResult.Failed ? result : StatementResult.NOTHING;
+    }
+
+    /** Whether a statement, and all before it, are cheap to repeat. */
+    private static boolean canShare(Statement statement, SqlText text, Transcript transcript) {
+        boolean changesRows = text.head().countsRows() && !text.head().changesSchema();
+        return (text.kind() == Kind.WRITE
+                        ? changesRows
+                        : text.kind() != Kind.TEMPORARY && !text.control().isBegin())
+                && transcript.isRepeatable()
+                && !transcript.isExpensive()
+                && !Transcript.isLarge(statement);
+    }
+
+    private void runShared(Statements statements, Deadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        awaitFreshness(deadline);
+        if (!live.isParked()) {
+            Leadership leadership = leader.replicator().leadership();
+            if (!leadership.isLeader()) {
+                throw new TransactionEndedException("the leader changed");
+            }
+            live.park(leadership.term());
+        }
+        waiting = true;
+        try {
+            leader.writer()
+                    .run(live, (connection, transcript) -> runShared(statements, connection, transcript), deadline);
+            live.checkSize();
+        } catch (SQLException e) {
+            if (!SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
+                throw e;
+            }
+            statements.needsLock = true; // it is heavy
+        } finally {
+            endWait();
+        }
+    }
+
+    /** Runs on the shared writer's thread, up to the first statement that needs the write lock. */
+    private static void runShared(Statements statements, TransactionConnection connection, Transcript transcript)
+            throws SQLException, TransactionLost {
+        WorkLimit limit = new WorkLimit(MAX_SHARED_WORK);
+        connection.stopWhen(limit);
+        while (statements.hasNext()) {
+            Statement statement = statements.next();
+            SqlText text = parse(statement);
+            statements.needsLock = !canShare(statement, text, transcript)
+                    || limit.getAsBoolean()
+                    || TransactionRowids.needLock(Objects.requireNonNull(connection.inserts()), statement, text.head());
+            if (statements.needsLock) {
+                return;
+            } else if (text.kind() == Kind.NOTHING) {
+                statements.answer(StatementResult.NOTHING);
+            } else if (isControl(text)) {
+                statements.answer(withoutCounts(transcript.write(connection, statement, text.head(), false)));
+            } else if (text.kind() == Kind.WRITE) {
+                statements.answer(transcript.write(connection, statement, text.head(), false));
+            } else {
+                statements.answer(transcript.read(connection, statement));
+            }
+        }
+    }
+
+    /** Returns null once the transaction has the write lock, or else the failure of the statement that needs it. */
+    private StatementResult.@Nullable Failed takeLock(Locking locking, Deadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (live.lock() != null || stale != null) {
+            return stale;
+        }
+        if (locking == Locking.NOWAIT && leader.isLocked().getAsBoolean()) {
+            return new StatementResult.Failed(
+                    SqlErrors.BUSY, "database is locked: another transaction holds the write lock (NOWAIT)");
+        }
+        waiting = true;
+        long startNanos = System.nanoTime();
+        CompletableFuture<WriteLock<List<StatementResult>>> granted =
+                leader.replicator().lockWrites(deadline.remaining());
+        try {
+            CompletableFuture<Long> point = freshness(deadline); // in parallel, as the lock holds others up
+            WriteLock<List<StatementResult>> lock;
+            try {
+                lock = await(granted, deadline);
+            } finally {
+                leader.stats().lockWaits().add(System.nanoTime() - startNanos);
+            }
+            await(point, deadline);
+            Conflict conflict = live.takeLock(lock, deadline);
+            if (conflict == null) {
+                fresh = true;
+            } else if (concurrent) {
+                throw new TransactionEndedException(conflict);
+            } else {
+                leader.stats().conflict(conflict);
+                stale = conflict.ofSnapshot();
+            }
+            return stale;
+        } finally {
+            if (live.lock() == null || live.endReason() != null) {
+                granted.thenAccept(WriteLock::release); // even if it is granted later
+            }
+            endWait();
+        }
+    }
+
+    /** Takes the write lock for a COMMIT. Returns null on success, and otherwise the reply to that COMMIT. */
+    @Nullable
+    TransactionReply lockForCommit(TransactionRequest request) {
+        TransactionReply reply = run(request.forLock(), () -> false);
+        return switch (reply.status()) {
+            case OPEN -> null;
+            case NOT_DONE -> end("it could not be committed: " + reply.message(), List.of());
+            default -> reply;
+        };
+    }
+
+    private TransactionReply releaseLock() throws SQLException, TransactionLost, TransactionEndedException {
+        if (live.lock() != null) {
+            if (!live.transcript().isRepeatable()) {
+                return reply(
+                        Status.NOT_DONE,
+                        "the transaction can't become concurrent: it has changed the schema, or done too much to be"
+                                + " repeated. It keeps the write lock.",
+                        List.of());
+            }
+            live.park(0);
+        }
+        concurrent |= stale == null;
+        return reply(Status.OPEN, "", List.of());
+    }
+
+    /** Waits so that the first statement sees everything committed before it arrived. */
+    private void awaitFreshness(Deadline deadline) {
+        if (!fresh) {
+            waiting = true;
+            try {
+                await(freshness(deadline), deadline);
+                fresh = true;
+            } finally {
+                endWait();
+            }
+        }
+    }
+
+    private void endWait() {
+        waitEndNanos = leader.time().nanoTime();
+        waiting = false;
+    }
+
+    private CompletableFuture<Long> freshness(Deadline deadline) {
+        return fresh
+                ? CompletableFuture.completedFuture(0L)
+                : leader.replicator().readIndex(deadline.remaining());
+    }
+
+    private static <T> T await(CompletableFuture<T> future, Deadline deadline) {
+        return deadline.await(
+                future,
+                () -> new ReplicaException.Busy("busy: the deadline passed. The statement was not run; retry it."),
+                () -> new ReplicaException.Stopped("the leader is shutting down"));
+    }
+
+    boolean isConcurrent() {
+        return concurrent;
+    }
+
+    boolean isWaiting() {
+        return waiting;
+    }
+
+    /** When the last wait ended. Read it after {@link #isWaiting}. */
+    long waitEndNanos() {
+        return waitEndNanos;
+    }
+}

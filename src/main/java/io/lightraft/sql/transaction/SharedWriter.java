@@ -1,0 +1,217 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.node.api.DaemonThreads;
+import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.file.WriteGate;
+import io.lightraft.sql.state.CommandExecutor.TransactionLost;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread and the connection that concurrent transactions share. SQLite has one writer, so they take turns: a
+ * transaction stays open on the connection until somebody else needs it, and is then rolled back (parked). For its next
+ * request it is replayed (resumed). One thread with a queue does more than many threads passing a lock around, as it
+ * never waits for the next one to wake up. Thread-safe.
+ */
+final class SharedWriter implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(SharedWriter.class);
+
+    /** How long the writer is kept although others want it, so that the queue moves under any load. */
+    private static final long MIN_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** How long a transaction stays open while nobody needs the writer. */
+    private static final long MAX_IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final Duration GATE_TIMEOUT = Duration.ofSeconds(1);
+
+    /** Statements of a transaction, to be run on the connection on which it is resumed. */
+    interface Work {
+        void run(TransactionConnection connection, Transcript transcript) throws SQLException, TransactionLost;
+    }
+
+    private final TransactionConnections connections;
+    private final WriteGate gate;
+    private final Deque<Runnable> queue = new ConcurrentLinkedDeque<>();
+    private final Thread thread;
+    private final AtomicBoolean started = new AtomicBoolean();
+    private volatile boolean closed;
+
+    // Confined to the thread.
+    private boolean entered;
+    private @Nullable TransactionConnection connection;
+    private @Nullable Transcript resumed;
+
+    SharedWriter(TransactionConnections connections, WriteGate gate, String name) {
+        this.connections = connections;
+        this.gate = gate;
+        thread = new Thread(null, this::loop, name, DaemonThreads.STACK_BYTES);
+        thread.setDaemon(true);
+        gate.onWanted(() -> LockSupport.unpark(thread));
+    }
+
+    /**
+     * Resumes a parked transaction, runs its statements, and waits for them.
+     *
+     * @throws TransactionEndedException also if it can't be resumed because of a conflict
+     * @throws ReplicaException.Busy if the deadline passed first; nothing was run
+     */
+    void run(LiveTransaction live, Work work, Deadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        FutureTask<Boolean> task = new FutureTask<>(() -> resume(live.transcript(), work));
+        queue.addLast(task);
+        wake();
+        boolean interrupted = false;
+        try {
+            for (long nanos = deadline.remaining().toNanos(); ; nanos = MAX_IDLE_NANOS) {
+                try {
+                    task.get(closed ? Math.min(nanos, MAX_IDLE_NANOS) : nanos, TimeUnit.NANOSECONDS);
+                    return;
+                } catch (TimeoutException | InterruptedException e) {
+                    interrupted |= e instanceof InterruptedException;
+                    if (queue.remove(task)) { // otherwise it is running, and will end soon
+                        throw new ReplicaException.Busy("busy: another transaction held the write lock until the"
+                                + " deadline. The statement was not run; retry it a little later.");
+                    }
+                }
+            }
+        } catch (ExecutionException e) {
+            rethrow(e.getCause());
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static void rethrow(@Nullable Throwable failure)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (failure instanceof SQLException e) {
+            throw e;
+        } else if (failure instanceof TransactionLost e) {
+            throw e;
+        } else if (failure instanceof TransactionEndedException e) {
+            throw e;
+        }
+        throw new IllegalStateException(failure);
+    }
+
+    private boolean resume(Transcript transcript, Work work)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        boolean isOpen = false;
+        try {
+            TransactionConnection shared = connection;
+            if (shared == null || resumed != transcript) {
+                park();
+                shared = connections.begin(transcript.session, true);
+                connection = shared;
+                Conflict conflict = transcript.replay(shared, shared.lastSqlIndex());
+                if (conflict != null) {
+                    throw new TransactionEndedException(conflict);
+                }
+                resumed = transcript;
+            }
+            work.run(shared, transcript);
+            isOpen = true;
+            return true;
+        } finally {
+            if (!isOpen) {
+                park();
+            }
+        }
+    }
+
+    /**
+     * Runs a task before all waiting statements, with the gate entered and no transaction open. It may call {@link
+     * #leave}. Doesn't wait for it.
+     */
+    void runFirst(Runnable task) {
+        queue.addFirst(() -> {
+            park();
+            task.run();
+        });
+        wake();
+    }
+
+    private void wake() {
+        if (!started.get() && started.compareAndSet(false, true)) {
+            thread.start();
+        }
+        LockSupport.unpark(thread);
+    }
+
+    /** Whether statements are waiting. */
+    boolean hasWaiting() {
+        return !queue.isEmpty();
+    }
+
+    private void loop() {
+        long enteredNanos = 0;
+        long usedNanos = 0;
+        while (!closed || !queue.isEmpty()) {
+            long now = System.nanoTime();
+            boolean idle = queue.isEmpty();
+            if (entered
+                    && (gate.isWanted() && (idle || now - enteredNanos > MIN_TURN_NANOS)
+                            || idle && now - usedNanos >= MAX_IDLE_NANOS)) {
+                leave();
+            } else if (idle) {
+                LockSupport.parkNanos(entered ? MAX_IDLE_NANOS : Long.MAX_VALUE);
+            } else if (entered || closed) { // once closed, tasks only learn that their transactions are over
+                runNext();
+                usedNanos = System.nanoTime();
+            } else {
+                entered = gate.enter(GATE_TIMEOUT);
+                enteredNanos = System.nanoTime();
+            }
+        }
+        leave();
+    }
+
+    private void runNext() {
+        Runnable task = queue.pollFirst();
+        try {
+            if (task != null) {
+                task.run();
+            }
+        } catch (RuntimeException | Error e) { // the other transactions still need this thread
+            log.error("The writer of concurrent transactions failed at a task", e);
+        }
+    }
+
+    private void park() {
+        TransactionConnection shared = connection;
+        connection = null;
+        resumed = null;
+        if (shared != null) {
+            connections.release(shared);
+        }
+    }
+
+    /** Lets others write to the file. Only for the writer's own thread. */
+    void leave() {
+        park();
+        if (entered) {
+            entered = false;
+            gate.leave();
+        }
+    }
+
+    /** Ends the thread. The connections must be closed already. */
+    @Override
+    public void close() {
+        closed = true;
+        LockSupport.unpark(thread);
+    }
+}

@@ -1,0 +1,113 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.state.SqliteStateMachine;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The pool of connections for transactions. Opening one takes milliseconds, so idle ones are kept for a while. Thread-safe. */
+final class TransactionConnections {
+
+    private static final int MIN_IDLE = 4;
+    private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private record Idle(TransactionConnection connection, long sinceNanos) {}
+
+    private final SqliteStateMachine machine;
+    /** Most recently used first. */
+    private final Deque<Idle> idle = new ArrayDeque<>();
+
+    private int lent;
+    private volatile @Nullable String closedFor;
+
+    TransactionConnections(SqliteStateMachine machine) {
+        this.machine = machine;
+    }
+
+    /**
+     * Lends a connection on which a transaction has begun; see {@link TransactionConnection#begin}.
+     *
+     * @throws TransactionEndedException if the pool is closed
+     */
+    TransactionConnection begin(SessionValues session, boolean writes) throws SQLException, TransactionEndedException {
+        Idle found;
+        synchronized (this) {
+            if (closedFor != null) {
+                throw new TransactionEndedException(closedFor);
+            }
+            lent++;
+            found = idle.pollFirst();
+        }
+        TransactionConnection connection = found == null ? null : found.connection;
+        try {
+            if (connection != null && connection.isOutdated()) {
+                connection.close();
+                connection = null;
+            }
+            connection = connection != null ? connection : new TransactionConnection(machine);
+            connection.begin(session, writes);
+            connection.start(session);
+            return connection;
+        } catch (SQLException | RuntimeException | Error e) {
+            if (connection != null) {
+                connection.close();
+            }
+            returned();
+            throw e;
+        }
+    }
+
+    /** Rolls a connection back, and takes it back. */
+    void release(TransactionConnection connection) {
+        connection.rollback();
+        synchronized (this) {
+            if (closedFor == null && !connection.isOutdated()) {
+                idle.addFirst(new Idle(connection, System.nanoTime()));
+                lent--;
+                return;
+            }
+        }
+        connection.close();
+        returned();
+    }
+
+    private synchronized void returned() {
+        lent--;
+        notifyAll();
+    }
+
+    /** Closes a connection that has long been idle, if there is one. */
+    synchronized void shrink() {
+        if (idle.size() > MIN_IDLE && System.nanoTime() - idle.getLast().sinceNanos > MAX_IDLE_NANOS) {
+            idle.removeLast().connection.close();
+        }
+    }
+
+    /** Returns why no transaction can begin now, or null if they can. */
+    @Nullable
+    String closedFor() {
+        return closedFor;
+    }
+
+    /** Closes the idle connections, and the others as they come back. None is lent until {@link #reopen}. */
+    synchronized void close(String reason) {
+        closedFor = reason;
+        idle.forEach(one -> one.connection.close());
+        idle.clear();
+    }
+
+    /** Waits for the lent connections of a closed pool. Returns whether all are back. */
+    synchronized boolean awaitClosed(long millis) throws InterruptedException {
+        if (lent > 0) {
+            wait(millis);
+        }
+        return lent == 0;
+    }
+
+    void reopen() {
+        closedFor = null;
+    }
+}
