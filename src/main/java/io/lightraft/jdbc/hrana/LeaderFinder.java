@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +19,9 @@ final class LeaderFinder {
     private static final long MAX_PAUSE_SECONDS = 2;
 
     /** How long the finding that a former leader is silent stays valid. The node may come back. */
-    private static final long SILENCE_MILLIS = TimeUnit.SECONDS.toMillis(5);
+    private static final long SILENCE_MILLIS = 5_000;
 
-    private record Replaced(InetSocketAddress node, Deadline expiry) {}
+    private record Silence(InetSocketAddress node, Deadline expiry) {}
 
     private final Nodes nodes;
     private final Backoff searches = new Backoff(MAX_PAUSE_SECONDS);
@@ -34,7 +33,8 @@ final class LeaderFinder {
     /** Whether there is reason to think that {@link #leader} no longer leads, or can't be reached. */
     private volatile boolean inDoubt;
 
-    private volatile @Nullable Replaced replaced;
+    /** The last time that the leader did not answer a search. */
+    private volatile @Nullable Silence silence;
 
     LeaderFinder(Nodes nodes) {
         this.nodes = nodes;
@@ -69,7 +69,11 @@ final class LeaderFinder {
 
     /** Whether the node was the leader, has stopped answering, and another node leads now. */
     boolean isReplaced(InetSocketAddress node) {
-        Replaced last = replaced;
+        return isSilent(node) && !node.equals(leader);
+    }
+
+    private boolean isSilent(InetSocketAddress node) {
+        Silence last = silence;
         return last != null && last.node.equals(node) && !last.expiry.hasPassed();
     }
 
@@ -108,28 +112,27 @@ final class LeaderFinder {
         if (candidates.size() < 2) {
             return; // one node or a load balancer: there is nowhere to move
         }
-        candidates.sort(Comparator.comparing(node -> !node.equals(former)));
-        InetSocketAddress silent = null;
+        // The former leader comes first, unless it has just let a search wait.
+        boolean formerIsSilent = former != null && isSilent(former);
+        candidates.sort(Comparator.comparing(node -> node.equals(former) == formerIsSilent));
         for (InetSocketAddress node : candidates) {
             try (NodeSocket socket = connectIfLeader(node, cluster, ANSWER_MILLIS)) {
+                if (isSilent(node)) {
+                    silence = null;
+                }
                 if (socket != null) {
-                    found(node, silent);
+                    leader = node;
+                    inDoubt = false;
                     return;
                 }
             } catch (IOException e) {
-                silent = node.equals(former) ? node : silent;
+                if (node.equals(former)) {
+                    silence = new Silence(node, Deadline.in(SILENCE_MILLIS));
+                    nodes.failed(node);
+                }
             }
         }
         inDoubt = true;
-    }
-
-    private void found(InetSocketAddress node, @Nullable InetSocketAddress silentLeader) {
-        if (silentLeader != null) {
-            nodes.failed(silentLeader);
-        }
-        replaced = silentLeader == null ? null : new Replaced(silentLeader, Deadline.in(SILENCE_MILLIS));
-        leader = node;
-        inDoubt = false;
     }
 
     private static @Nullable NodeSocket connectIfLeader(InetSocketAddress node, ClusterAddress cluster, long millis)
