@@ -48,9 +48,7 @@ class JdbcLeaderMoveTests {
         cluster = new LocalCluster(directory, 20_000);
         cluster.startAll();
         cluster.http(cluster.awaitLeader())
-                .run(
-                        "CREATE TABLE t(id INTEGER PRIMARY KEY, v)",
-                        "CREATE TABLE child(parent REFERENCES t)");
+                .run("CREATE TABLE t(id INTEGER PRIMARY KEY, v)", "CREATE TABLE child(parent REFERENCES t)");
     }
 
     @AfterAll

@@ -225,7 +225,9 @@ final class JsonReader {
             default:
         }
         try {
-            return integer && literal.length() <= MAX_INTEGER_CHARS ? (Object) Long.valueOf(literal) : Double.valueOf(literal);
+            return integer && literal.length() <= MAX_INTEGER_CHARS
+                    ? (Object) Long.valueOf(literal)
+                    : Double.valueOf(literal);
         } catch (NumberFormatException e) {
             throw wrong("a value");
         }

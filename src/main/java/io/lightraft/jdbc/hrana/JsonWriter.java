@@ -32,7 +32,9 @@ final class JsonWriter {
                 text.append(string, copied, i).append('\\');
                 copied = i;
             } else if (c < ' ') {
-                text.append(string, copied, i).append(c < 16 ? "\\u000" : "\\u00").append(Integer.toHexString(c));
+                text.append(string, copied, i)
+                        .append(c < 16 ? "\\u000" : "\\u00")
+                        .append(Integer.toHexString(c));
                 copied = i + 1;
             }
         }

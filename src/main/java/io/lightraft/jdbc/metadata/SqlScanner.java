@@ -10,6 +10,7 @@ public final class SqlScanner {
 
     /** How many characters at the start of a statement are enough to recognize CREATE TRIGGER. */
     private static final Pattern TRIGGER = Pattern.compile("CREATE (TEMP |TEMPORARY )?TRIGGER ");
+
     private static final int MAX_TRIGGER_CHARS = "CREATE TEMPORARY TRIGGER x".length();
 
     private final String sql;

@@ -73,19 +73,18 @@ final class BatchParser {
     private Condition condition() {
         expect(JsonToken.START_OBJECT);
         expect("type");
-        Condition condition =
-                switch (nextString()) {
-                    case "is_autocommit" -> new Condition.IsAutocommit();
-                    case "ok" -> {
-                        expect("step");
-                        yield new Condition.Ok(nextInt());
-                    }
-                    case "not" -> {
-                        expect("cond");
-                        yield new Condition.Not(condition());
-                    }
-                    default -> throw new OtherForm();
-                };
+        Condition condition = switch (nextString()) {
+            case "is_autocommit" -> new Condition.IsAutocommit();
+            case "ok" -> {
+                expect("step");
+                yield new Condition.Ok(nextInt());
+            }
+            case "not" -> {
+                expect("cond");
+                yield new Condition.Not(condition());
+            }
+            default -> throw new OtherForm();
+        };
         expect(JsonToken.END_OBJECT);
         return condition;
     }
@@ -111,19 +110,18 @@ final class BatchParser {
     private Value value() {
         expect("type");
         String type = nextString();
-        Value value =
-                switch (type) {
-                    case "null" -> new Value(type, null, null);
-                    case "blob" -> {
-                        expect("base64");
-                        yield new Value(type, null, nextString());
-                    }
-                    default -> {
-                        expect("value");
-                        boolean real = json.nextToken() == JsonToken.VALUE_NUMBER_FLOAT;
-                        yield new Value(type, real ? (Object) json.getDoubleValue() : currentString(), null);
-                    }
-                };
+        Value value = switch (type) {
+            case "null" -> new Value(type, null, null);
+            case "blob" -> {
+                expect("base64");
+                yield new Value(type, null, nextString());
+            }
+            default -> {
+                expect("value");
+                boolean real = json.nextToken() == JsonToken.VALUE_NUMBER_FLOAT;
+                yield new Value(type, real ? (Object) json.getDoubleValue() : currentString(), null);
+            }
+        };
         expect(JsonToken.END_OBJECT);
         return value;
     }

@@ -51,10 +51,7 @@ final class PortableBaton {
                 settings = settings.with(Setting.valueOf(parts[i]), true);
             }
             return new Session.State(
-                    Long.parseLong(parts[0]),
-                    Long.parseLong(parts[1]),
-                    settings,
-                    Boolean.parseBoolean(parts[2]));
+                    Long.parseLong(parts[0]), Long.parseLong(parts[1]), settings, Boolean.parseBoolean(parts[2]));
         } catch (IllegalArgumentException e) {
             throw ClientStreams.expired();
         }

@@ -15,7 +15,8 @@ class LineInputTests {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 100})
     void readsLinesAndBytesWhereverTheBufferEnds(int bufferBytes) throws IOException {
-        LineInput in = new LineInput(new ByteArrayInputStream("first\r\n\r\nXlast\ncut".getBytes(ISO_8859_1)), bufferBytes);
+        LineInput in =
+                new LineInput(new ByteArrayInputStream("first\r\n\r\nXlast\ncut".getBytes(ISO_8859_1)), bufferBytes);
 
         assertThat(in.line()).isEqualTo("first");
         assertThat(in.line()).isEmpty();

@@ -21,8 +21,8 @@ class JsonTests {
         AtomicReference<Throwable> refusal = new AtomicReference<>();
         // Use the same kind of thread that handles requests.
         Thread thread = new DaemonThreads(NodeId.of(0), "http")
-                .newThread(() -> refusal.set(catchThrowable(
-                        () -> Json.readRequest(body.getBytes(StandardCharsets.UTF_8)))));
+                .newThread(() ->
+                        refusal.set(catchThrowable(() -> Json.readRequest(body.getBytes(StandardCharsets.UTF_8)))));
         thread.start();
         thread.join();
         assertThat(refusal.get())
