@@ -1,5 +1,6 @@
 package io.lightraft.node.proposal;
 
+import java.util.function.LongFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.LoopDeadline;
@@ -220,7 +221,7 @@ class WriteQueueTests {
     private static final class Nobody implements QueuedWriteLock.Owner<String> {
         @Override
         public void append(
-                QueuedWriteLock<String> lock, byte[] command, boolean last, CompletableFuture<String> result) {}
+                QueuedWriteLock<String> lock, List<LongFunction<byte[]>> commands, boolean last, List<CompletableFuture<String>> results) {}
 
         @Override
         public void release(QueuedWriteLock<String> lock) {}
