@@ -18,7 +18,8 @@ enum BeginMode {
     /** Returns the mode of a BEGIN that the program wrote itself. */
     static BeginMode of(String begin) {
         SqlScanner scanner = new SqlScanner(begin);
-        String word = scanner.next() && scanner.next() ? scanner.word() : "";
+        scanner.next(); // BEGIN
+        String word = scanner.next() ? scanner.word() : "";
         return switch (word) {
             case "IMMEDIATE", "EXCLUSIVE" -> IMMEDIATE;
             case "CONCURRENT" -> CONCURRENT;

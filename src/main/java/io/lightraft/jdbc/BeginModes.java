@@ -1,6 +1,7 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
+import io.lightraft.jdbc.hrana.Deadline;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -108,12 +109,29 @@ final class BeginModes {
         final BeginMode mode;
         private final int key;
         private final boolean probe;
+        private @Nullable Runnable endTurn;
 
         private Choice(int key, TransactionKind kind, BeginMode mode, boolean probe) {
             this.key = key;
             this.kind = kind;
             this.mode = mode;
             this.probe = probe;
+        }
+
+        /** Waits for others of its kind, if the transaction relies on a lock that it will probably have to release. */
+        void awaitTurn(Deadline deadline) {
+            if (kind.nests() && (mode == BeginMode.IMMEDIATE || kind.releasesForUpdate())) {
+                endTurn = kind.turns.await(deadline);
+            }
+        }
+
+        /** Records that the transaction has ended or failed, or did not begin. May be called repeatedly. */
+        void finish() {
+            kind.forgetFirst();
+            if (endTurn != null) {
+                endTurn.run();
+            }
+            endTurn = null;
         }
 
         /** Records that the transaction failed with SQLITE_BUSY, so that this thread will probably retry it. */

@@ -40,6 +40,7 @@ final class Transaction {
     private boolean keepsLock;
 
     private boolean mayHoldLock;
+    private boolean ranForUpdate;
     private boolean isSavepoint;
     private String loss = "";
 
@@ -76,7 +77,7 @@ final class Transaction {
         mode = BeginMode.CONCURRENT;
         mayHoldLock = false;
         if (choice != null) {
-            choice.kind.markNesting();
+            choice.kind.markNesting(ranForUpdate);
         }
     }
 
@@ -91,6 +92,7 @@ final class Transaction {
         choice = newChoice;
         timed = newChoice != null;
         mayHoldLock = mode == BeginMode.IMMEDIATE;
+        ranForUpdate = false;
         keepsLock = mayHoldLock && newChoice == null;
         wrote = first != SqlKind.READ && first != SqlKind.SAVEPOINT;
         readNanos = System.nanoTime();
@@ -115,6 +117,7 @@ final class Transaction {
         if (state == State.OPEN && (kind.isWriteOrLock() || kind == SqlKind.PRAGMA)) {
             nanosToWrite = nanosToWrite < 0 ? System.nanoTime() - readNanos : nanosToWrite;
             wrote = true;
+            ranForUpdate |= kind == SqlKind.LOCKING_READ;
             mayHoldLock |= mode == BeginMode.DEFERRED || mode == BeginMode.CONCURRENT && kind == SqlKind.LOCKING_READ;
         }
     }
@@ -130,9 +133,16 @@ final class Transaction {
         timed = false;
     }
 
+    private void finish() {
+        learn();
+        if (choice != null) {
+            choice.finish();
+        }
+    }
+
     /** Reports that a statement or the COMMIT failed with SQLITE_BUSY. */
     void failedAsBusy(boolean conflict) {
-        learn();
+        finish();
         if (choice != null) {
             choice.failed(conflict);
         }
@@ -171,14 +181,14 @@ final class Transaction {
     }
 
     void end() {
-        learn();
+        finish();
         state = State.NONE;
         wrote = false;
         isSavepoint = false;
     }
 
     void lose(String why) {
-        learn();
+        finish();
         state = State.LOST;
         loss = why;
     }

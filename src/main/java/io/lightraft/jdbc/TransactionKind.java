@@ -38,7 +38,10 @@ final class TransactionKind {
     /** A moving average. A race may lose an update, which does no harm. */
     private volatile double earlyWriters;
 
+    final Turns turns = new Turns();
+
     private volatile boolean nests;
+    private volatile boolean releasesForUpdate;
     private volatile int score;
 
     /** Set when the score reaches its limit, and cleared when it is back at 0. */
@@ -82,8 +85,8 @@ final class TransactionKind {
         first.set(null);
     }
 
-    /** Records that a transaction failed to begin. If it was the first, the next one takes its place. */
-    void didNotBegin() {
+    /** If this thread's transaction was the first of the kind and has not reported, lets the next take its place. */
+    void forgetFirst() {
         first.compareAndSet(Thread.currentThread(), null);
     }
 
@@ -135,7 +138,15 @@ final class TransactionKind {
         return nests;
     }
 
-    void markNesting() {
+    /** Whether one of these transactions had to release a lock that it had taken with FOR UPDATE. */
+    boolean releasesForUpdate() {
+        return releasesForUpdate;
+    }
+
+    void markNesting(boolean afterForUpdate) {
         nests = true;
+        if (afterForUpdate) {
+            releasesForUpdate = true;
+        }
     }
 }

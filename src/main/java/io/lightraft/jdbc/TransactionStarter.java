@@ -67,6 +67,9 @@ final class TransactionStarter {
             deadlocks.mayWait();
         }
         try {
+            if (choice != null) {
+                choice.awaitTurn(call.deadline());
+            }
             ReplyReader reply = sender.send(all, Risk.NONE, call);
             ServerError error = reply.error();
             if (error == null) {
@@ -83,7 +86,7 @@ final class TransactionStarter {
             throw Errors.lost(String.valueOf(e.getMessage()), e);
         } finally {
             if (choice != null && !transaction.isOpen()) {
-                choice.kind.didNotBegin();
+                choice.finish();
             }
         }
     }

@@ -110,7 +110,7 @@ class BeginModesTests {
 
     @Test
     void autoBeginsKindsThatNestAsConcurrentUnlessTheyConflict() {
-        auto(WRITE).kind.markNesting();
+        auto(WRITE).kind.markNesting(false);
         Choice next = auto(WRITE);
         assertThat(next.mode).isEqualTo(CONCURRENT);
 
