@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.embedded.test.SliceAutoConfiguration;
 import io.lightraft.jdbc.EmbeddedDataSource;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,31 @@ class ApplicationsTests {
                 .withPropertyValues("spring.datasource.url=jdbc:sqlite::memory:")
                 .run(context ->
                         assertThat(context).doesNotHaveBean(DataSource.class)); // creating it is left to Spring Boot
+    }
+
+    @Test
+    void transactionsAreConcurrentIfThePropertySaysSoExceptInMigrations() {
+        application.withPropertyValues("lightraft.jdbc.begin=concurrent").run(context -> {
+            DataSource source = context.getBean(DataSource.class);
+            new JdbcTemplate(source).execute("CREATE TABLE t(n)");
+            assertThat(blocksOtherWriters(source)).isFalse();
+
+            context.getBean(EmbeddedNode.class).beginSchemaChange();
+            assertThat(blocksOtherWriters(source)).isTrue();
+            context.getBean(EmbeddedNode.class).endSchemaChange();
+        });
+    }
+
+    private static boolean blocksOtherWriters(DataSource source) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            connection.setAutoCommit(false);
+            connection.createStatement().execute("INSERT INTO t VALUES(1)");
+            JdbcTemplate other = new JdbcTemplate(source);
+            other.setQueryTimeout(2);
+            return CompletableFuture.supplyAsync(() -> other.update("UPDATE t SET n = 2 WHERE n = 3"))
+                    .handle((count, failure) -> failure != null)
+                    .join();
+        }
     }
 
     @Test
