@@ -26,6 +26,7 @@ final class BankWorkload extends Workload<Balances, Input, Output> {
     private static final int ACCOUNTS = 4;
     private static final long OPENING = 100;
     private static final int KILLED_ONE_IN = 15;
+    private static final List<String> BEGINS = List.of("BEGIN", "BEGIN IMMEDIATE", "BEGIN CONCURRENT");
 
     BankWorkload() {
         super("bank", new BankModel(Map.of("0", OPENING, "1", OPENING, "2", OPENING, "3", OPENING)));
@@ -79,7 +80,7 @@ final class BankWorkload extends Workload<Balances, Input, Output> {
     /** Makes a transfer statement by statement. Returns the reply to its read if the transaction commits. */
     private Sql.Reply step(Transaction transaction, int epoch, int from, int to, int amount, Random random) {
         List<String> statements = List.of(
-                random.nextBoolean() ? "BEGIN" : "BEGIN IMMEDIATE",
+                BEGINS.get(random.nextInt(BEGINS.size())),
                 query(epoch),
                 update(epoch, from, -amount),
                 update(epoch, to, amount),

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.lightraft.cluster.DatabaseFiles;
+import io.lightraft.jdbc.Driver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -126,8 +128,24 @@ final class Cluster implements AutoCloseable {
         return new HttpClientSql(client, hosts, random, SQL_TIMEOUT);
     }
 
-    Sql jdbc() {
-        return new JdbcSql(IntStream.range(0, size()).mapToObj(this::host).toList(), (int) SQL_TIMEOUT.toSeconds());
+    /** @param begin the value of the driver's property {@code begin} */
+    Sql jdbc(String begin) {
+        return new JdbcSql(url(begin), (int) SQL_TIMEOUT.toSeconds());
+    }
+
+    /** A pool whose transactions are concurrent. It connects when it is first used. */
+    HikariDataSource concurrentPool(int connections) {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setDriverClassName(Driver.class.getName());
+        pool.setJdbcUrl(url("concurrent") + "&socketTimeout=" + SQL_TIMEOUT.toMillis());
+        pool.setMaximumPoolSize(connections);
+        pool.setConnectionTimeout(SQL_TIMEOUT.toMillis());
+        return pool;
+    }
+
+    private String url(String begin) {
+        return "jdbc:lightraft://"
+                + String.join(",", all().stream().map(this::host).toList()) + "/?begin=" + begin;
     }
 
     Sql nc(int node) {

@@ -88,6 +88,11 @@ final class Faults {
         faults.put("slow wire to a node", random -> slow(any(random)));
     }
 
+    /** Leaves only the faults that kill, freeze or cut off the leader. */
+    void keepLeaderFaults() {
+        faults.keySet().removeIf(name -> !name.matches("(kill|freeze|isolate|unplug|mute|deafen) the leader.*"));
+    }
+
     List<String> names() {
         return List.copyOf(faults.keySet());
     }

@@ -92,6 +92,14 @@ final class HttpClientSql implements Sql {
         return send(request.build());
     }
 
+    /** Sends statements that bring their own BEGIN and COMMIT, once. */
+    Reply script(List<String> statements) {
+        return send(request(anyHost(), "/db/request?timeout=" + timeout.toMillis() + "ms")
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(JSON.writeValueAsString(statements)))
+                .build());
+    }
+
     @Override
     public Reply read(String query) {
         String level = random.nextInt(5) == 0 ? "strong" : "linearizable";

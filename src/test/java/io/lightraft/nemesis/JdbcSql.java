@@ -22,8 +22,8 @@ final class JdbcSql implements Sql {
     private final int timeoutSeconds;
     private @Nullable Connection connection;
 
-    JdbcSql(List<String> hosts, int timeoutSeconds) {
-        url = "jdbc:lightraft://" + String.join(",", hosts) + "/";
+    JdbcSql(String url, int timeoutSeconds) {
+        this.url = url;
         this.timeoutSeconds = timeoutSeconds;
     }
 
@@ -76,15 +76,17 @@ final class JdbcSql implements Sql {
                 return work.with(open, statement);
             }
         } catch (SQLException e) {
-            String state = String.valueOf(e.getSQLState());
             rollBack();
-            String text = state + ": " + e.getMessage();
-            return Reply.without(
-                    state.equals(OUTCOME_UNKNOWN)
-                            ? Fate.UNKNOWN
-                            : NOT_DONE.contains(state) ? Fate.REFUSED : Fate.FAILED,
-                    text);
+            return Reply.without(fate(e), e.getSQLState() + ": " + e.getMessage());
         }
+    }
+
+    static Fate fate(SQLException e) {
+        String state = String.valueOf(e.getSQLState());
+        if (state.equals(OUTCOME_UNKNOWN)) {
+            return Fate.UNKNOWN;
+        }
+        return NOT_DONE.contains(state) ? Fate.REFUSED : Fate.FAILED;
     }
 
     /** Rolls back. A connection that can't roll back is of no more use. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.lightraft.linearizability.Result;
 import io.lightraft.linearizability.Verdict;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
@@ -28,7 +30,8 @@ import org.springframework.util.FileSystemUtils;
  * read on all nodes. Their history must be linearizable, and in the end all files must have the same content.
  *
  * <p>Use {@code -Dnemesis.minutes=60}, {@code -Dnemesis.seed=N} and {@code -Dnemesis.nodes=3..5} to lengthen or repeat
- * a run. All output is in {@code target/nemesis/SEED}.
+ * a run. With {@code -Dnemesis.transfersOnly=true} the only clients are concurrent transfers through HikariCP, at full
+ * speed, and every fault hits the leader. All output is in {@code target/nemesis/SEED}.
  */
 @Tag("thorough")
 class NemesisIT {
@@ -38,9 +41,12 @@ class NemesisIT {
     private static final int COUNTING_CLIENTS = 2;
     private static final int BALLAST_KB = 3_000;
     private static final List<Integer> LOG_ENTRIES = List.of(30, 100, 200);
+    private static final Duration TELLER_PAUSE = Duration.ofMillis(40);
     private static final Duration TIMEOUT = Duration.ofSeconds(300);
 
     private final int minutes = Integer.getInteger("nemesis.minutes", 0);
+    private final boolean transfersOnly = Boolean.getBoolean("nemesis.transfersOnly");
+    private final int pooledTellers = transfersOnly ? 16 : 3;
     private final int nodes = Integer.getInteger("nemesis.nodes", minutes == 0 ? 3 : 5);
     private final long seed =
             Long.getLong("nemesis.seed", ThreadLocalRandom.current().nextInt(1_000_000));
@@ -48,20 +54,21 @@ class NemesisIT {
     private final int epochs = (int) (duration.toMillis() / EPOCH_MILLIS) + 12;
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final List<Workload<?, ?, ?>> workloads =
-            List.of(new RegisterWorkload(), new ListWorkload(), new BankWorkload());
+            transfersOnly ? List.of() : List.of(new RegisterWorkload(), new ListWorkload(), new BankWorkload());
 
     @Test
     void whatClientsSeeUnderFaultsIsLinearizableAndAllNodesEndEqual() throws Exception {
         String command = "./mvnw verify -Dit.test=NemesisIT -Dnemesis.minutes=" + minutes + " -Dnemesis.nodes=" + nodes
-                + " -Dnemesis.seed=" + seed + " -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Pthorough";
+                + " -Dnemesis.transfersOnly=" + transfersOnly + " -Dnemesis.seed=" + seed + " -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Pthorough";
         System.out.println("nemesis: " + command);
         Path directory = emptyDirectory();
         Random random = new Random(seed);
         int logEntries = LOG_ENTRIES.get(random.nextInt(LOG_ENTRIES.size()));
         log.add("logEntries = " + logEntries);
         try (Cluster cluster = new Cluster(network(), nodes, logEntries, directory, jar());
-                Admin admin = new Admin(cluster::host)) {
-            run(cluster, admin, random);
+                Admin admin = new Admin(cluster::host);
+                HikariDataSource pool = cluster.concurrentPool(pooledTellers + 1)) {
+            run(cluster, admin, pool, random);
             FileSystemUtils.deleteRecursively(directory.resolve("data"));
         } catch (Throwable failure) {
             throw new AssertionError("seed " + seed + ", logs in " + directory + ", again with: " + command, failure);
@@ -70,19 +77,30 @@ class NemesisIT {
         }
     }
 
-    private void run(Cluster cluster, Admin admin, Random random) throws Exception {
+    private void run(Cluster cluster, Admin admin, HikariDataSource pool, Random random) throws Exception {
         cluster.startAll();
         cluster.awaitReady();
         Sql anywhere = cluster.httpAnywhere(new Random(random.nextLong()));
         schema().forEach(statement -> untilDone(() -> anywhere.write(statement).fate() == Sql.Fate.DONE));
-        Clients clients = clients(cluster, random);
+        Clients clients = new Clients(workloads, EPOCH_MILLIS, epochs);
         Counting counting = new Counting();
-        for (int client = 0; client < COUNTING_CLIENTS; client++) {
-            counting.start(cluster.httpAnywhere(new Random(random.nextLong())));
+        Ledger ledger = new Ledger(transfersOnly ? Duration.ZERO : TELLER_PAUSE);
+        for (int teller = 0; teller < pooledTellers; teller++) {
+            ledger.start("HikariCP", Tellers.jdbc(pool, ""), random.nextLong());
+        }
+        if (!transfersOnly) {
+            startClients(cluster, clients, random);
+            startOtherTellers(cluster, ledger, pool, random);
+            for (int client = 0; client < COUNTING_CLIENTS; client++) {
+                counting.start(cluster.httpAnywhere(new Random(random.nextLong())));
+            }
         }
         Members members = new Members(nodes, admin, new Random(random.nextLong()));
         Faults faults = new Faults(cluster, new AdminFaults(cluster, members, admin), minutes == 0);
-        Nemesis nemesis = new Nemesis(faults, random, clients::answered, line -> {
+        if (transfersOnly) {
+            faults.keepLeaderFaults();
+        }
+        Nemesis nemesis = new Nemesis(faults, random, transfersOnly ? ledger::committed : clients::answered, line -> {
             log.add(line);
             append(line);
         });
@@ -90,17 +108,23 @@ class NemesisIT {
             cluster.assertNoneGaveUp();
             assertNoSurprise(clients.surprises());
             assertNoSurprise(counting.surprises());
+            assertNoSurprise(ledger.surprises());
             assertNoSurprise(admin.surprises());
         });
         nemesis.heal();
         members.awaitAllIn();
         cluster.awaitReady();
+        ledger.awaitMore(1);
+        ledger.finish();
+        pool.close();
         clients.finish();
         counting.finish();
         assertNoSurprise(clients.surprises());
         assertNoSurprise(counting.surprises());
         int lastEpoch = clients.epoch();
-        freshWrites(cluster, random, lastEpoch);
+        if (!transfersOnly) {
+            freshWrites(cluster, random, lastEpoch);
+        }
         for (int epoch = 0; epoch <= lastEpoch; epoch++) {
             int of = epoch;
             for (Workload<?, ?, ?> workload : workloads) {
@@ -108,18 +132,21 @@ class NemesisIT {
             }
         }
         log.add(counting.assertExact(anywhere));
+        String transfers = ledger.assertExact(column(anywhere, Ledger.ENTRIES), column(anywhere, Ledger.BALANCES));
         admin.close();
         assertNoSurprise(admin.surprises());
         cluster.compareFiles();
         log.addAll(admin.counts());
         log.add("snapshots taken over: " + snapshotsInstalled(cluster));
         checkHistories();
+        log.add(transfers);
         report(nemesis.counts(), faults.killedByForce());
         assertThat(complaints(cluster)).as("warnings and errors of the nodes").isEmpty();
     }
 
     private List<String> schema() {
         List<String> schema = new ArrayList<>(Counting.schema());
+        schema.addAll(Ledger.SCHEMA);
         workloads.forEach(workload -> schema.addAll(workload.schema(epochs)));
         // The ballast makes the files so large that a snapshot transfer takes a while.
         schema.add("CREATE TABLE ballast(id INTEGER PRIMARY KEY, content BLOB)");
@@ -128,17 +155,29 @@ class NemesisIT {
         return schema;
     }
 
-    private Clients clients(Cluster cluster, Random random) {
-        Clients clients = new Clients(workloads, EPOCH_MILLIS, epochs);
+    private void startClients(Cluster cluster, Clients clients, Random random) {
         for (int node = 0; node < nodes; node++) {
             clients.start(cluster.http(node, new Random(random.nextLong())), random.nextLong());
             clients.start(cluster.nc(node), random.nextLong());
         }
-        for (int client = 0; client < 2; client++) {
+        for (String begin : List.of("auto", "concurrent")) {
             clients.start(cluster.httpAnywhere(new Random(random.nextLong())), random.nextLong());
-            clients.start(cluster.jdbc(), random.nextLong());
+            clients.start(cluster.jdbc(begin), random.nextLong());
         }
-        return clients;
+    }
+
+    private void startOtherTellers(Cluster cluster, Ledger ledger, DataSource pool, Random random) {
+        ledger.start("FOR UPDATE", Tellers.jdbc(pool, "FOR UPDATE"), random.nextLong());
+        ledger.start("HTTP", Tellers.http(cluster.httpAnywhere(new Random(random.nextLong()))), random.nextLong());
+        for (int node = 0; node < nodes; node++) {
+            ledger.start("nc", Tellers.nc(cluster.nc(node)), random.nextLong());
+        }
+    }
+
+    /** Returns the first column of a query's rows, once the cluster answers. */
+    private static List<String> column(Sql sql, String query) {
+        Sql.Reply reply = await().atMost(TIMEOUT).until(() -> sql.read(query), read -> read.fate() == Sql.Fate.DONE);
+        return reply.rows().stream().map(row -> row.get(0)).toList();
     }
 
     /** Writes on every node through the same workloads, so that these writes are checked too. */
