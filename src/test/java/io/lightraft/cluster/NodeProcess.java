@@ -30,13 +30,13 @@ final class NodeProcess {
     private final File errors;
     private final Process process;
 
-    private NodeProcess(ClusterFiles files, int node, Path toml) throws IOException {
+    private NodeProcess(ClusterFiles files, int node, Path toml, Path jar) throws IOException {
         this.files = files;
         this.node = node;
         // Each run has its own output files, so the output of earlier runs is kept.
         this.output = File.createTempFile("node-" + node + "-", ".out", files.directory.toFile());
         this.errors = File.createTempFile("node-" + node + "-", ".err", files.directory.toFile());
-        List<String> command = new ArrayList<>(java());
+        List<String> command = new ArrayList<>(java(jar));
         command.addAll(List.of("--node.index=" + node, "--lightraft.config=" + toml));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(files.directory.toFile())
@@ -52,7 +52,12 @@ final class NodeProcess {
     }
 
     static NodeProcess start(ClusterFiles files, int node, Path toml) throws IOException {
-        return new NodeProcess(files, node, toml);
+        return new NodeProcess(files, node, toml, jar());
+    }
+
+    /** Starts a node from the jar of any release. */
+    static NodeProcess startJar(ClusterFiles files, int node, Path jar) throws IOException {
+        return new NodeProcess(files, node, files.toml(), jar);
     }
 
     long pid() {
@@ -130,14 +135,18 @@ final class NodeProcess {
 
     /** Returns the command line up to and including the jar. */
     static List<String> java() {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        // Keep the JVM small and quick to start: several share two processors with the tests.
-        return List.of(java, "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", jar());
+        return java(jar());
     }
 
-    private static String jar() {
+    private static List<String> java(Path jar) {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        // Keep the JVM small and quick to start: several share two processors with the tests.
+        return List.of(java, "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", jar.toAbsolutePath().toString());
+    }
+
+    static Path jar() {
         Path jar = Path.of(System.getProperty("basedir", "."), "target", "lightraft.jar");
         assertThat(jar).exists();
-        return jar.toAbsolutePath().toString();
+        return jar;
     }
 }

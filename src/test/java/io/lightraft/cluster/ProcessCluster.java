@@ -42,7 +42,11 @@ final class ProcessCluster {
     }
 
     NodeProcess start(int node) throws IOException {
-        nodes[node] = NodeProcess.start(files, node);
+        return start(node, NodeProcess.jar());
+    }
+
+    NodeProcess start(int node, Path jar) throws IOException {
+        nodes[node] = NodeProcess.startJar(files, node, jar);
         all.add(nodes[node]);
         return nodes[node];
     }
