@@ -1,7 +1,7 @@
 package io.lightraft.nemesis;
 
+import io.lightraft.jdbc.Driver;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -68,7 +68,7 @@ final class JdbcSql implements Sql {
         Connection open = connection;
         try {
             if (open == null) {
-                open = DriverManager.getConnection(url);
+                open = new Driver().connect(url, null);
                 connection = open;
             }
             try (Statement statement = open.createStatement()) {
