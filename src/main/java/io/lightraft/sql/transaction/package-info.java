@@ -1,6 +1,6 @@
 /**
- * Interactive transactions. Each runs on its own connection on the leader and is rolled back there in the end. Its
- * statements then go through the log as one command, which every node runs again. Start reading at {@link
+ * Interactive transactions. Each runs on the leader, and is rolled back there in the end. Its
+ * writes then go through the log as one command, which every node runs again. Start reading at {@link
  * io.lightraft.sql.transaction.ClientTransaction}, on the session's node, and {@link
  * io.lightraft.sql.transaction.ServedTransaction}, on the leader.
  *
@@ -9,6 +9,15 @@
  *     seeds of the first run. It is kept only if it starts after the same entry and gives the same digest of results.
  *     So a bug in the locking can't make nodes differ; it only causes a conflict. The write lock merely avoids such
  *     conflicts.
+ * <li><b>A transaction can be moved to a later state</b> by replaying it there, reads included. If every answer is the
+ *     same, it is equivalent to one that ran entirely there ({@code Transcript}). That is the whole argument for
+ *     serializability, of a deferred transaction with a stale snapshot as of a concurrent one. Reads are checked on the
+ *     leader only and never logged, as other nodes may have another build of SQLite.
+ * <li><b>Concurrent transactions are committed in groups.</b> The members are ordinary entries, each based on the one
+ *     before it. So keys, fates and skipped entries need nothing new, and a member that is not applied as it was
+ *     checked takes the later ones with it.
+ * <li><b>A transaction ends with the term of its first write</b>, whether it holds the lock or not. Otherwise a
+ *     re-elected leader could commit what its client was told had failed.
  * <li><b>The leader appends the COMMIT itself</b>, in a turn of its loop in which the lock is still held. If its
  *     answer is lost, the session's node finds the transaction's id in its own state, in a table of short-lived keys.
  * <li><b>"Rolled back" is reported only with proof.</b> Either the leader has not appended the transaction, or the
