@@ -3,6 +3,7 @@ package io.lightraft.app;
 import io.lightraft.config.ClusterConfig;
 import io.lightraft.config.NodeConfig;
 import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.api.Replicator;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.NodeClient;
@@ -64,10 +65,11 @@ class HttpConfiguration {
             NodeConfig node,
             Database database,
             Supplier<ReplicaStatus> status,
+            Replicator<?> replicator,
             BodyReader bodies,
             ClientWatch clients,
             NodeClient nodes) {
-        return new HranaApi(node.id(), database, status, bodies, clients, nodes);
+        return new HranaApi(node.id(), database, status, replicator::leadership, bodies, clients, nodes);
     }
 
     @Bean

@@ -1,9 +1,11 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.node.api.Leadership;
 import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.command.Column;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
@@ -18,7 +20,7 @@ final class CursorReply implements ReplyWriter, StepSink {
     private final @Nullable String nextBaton;
     private final JsonGenerator json;
     private final ClientStream stream;
-    private final Leadership leadership;
+    private final Supplier<Leadership> leadership;
     private @Nullable String portableBaton;
 
     CursorReply(
@@ -26,7 +28,7 @@ final class CursorReply implements ReplyWriter, StepSink {
             ClientStream stream,
             @Nullable String nextBaton,
             JsonGenerator json,
-            Leadership leadership) {
+            Supplier<Leadership> leadership) {
         this.stream = stream;
         this.leadership = leadership;
         batch = new BatchRun(stream, body.batch(), this);
@@ -42,7 +44,10 @@ final class CursorReply implements ReplyWriter, StepSink {
         json.writeEndObject();
         boolean usedLeader = stream.session.isInLeaderTransaction();
         batch.runSteps();
-        if (usedLeader && stream.options.driver() && !stream.isInTransaction() && leadership.isElsewhere()) {
+        if (usedLeader
+                && stream.options.driver()
+                && !stream.isInTransaction()
+                && !leadership.get().isLeader()) {
             portableBaton = PortableBaton.of(stream.session.state());
         }
     }

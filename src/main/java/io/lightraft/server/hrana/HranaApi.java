@@ -1,6 +1,7 @@
 package io.lightraft.server.hrana;
 
 import io.lightraft.id.NodeId;
+import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
@@ -22,12 +23,14 @@ public final class HranaApi implements AutoCloseable {
      * Creates the routes of a node.
      *
      * @param node the index of this node
+     * @param leadership called after every transaction, so unlike {@code status} it must be cheap
      * @param nodes forwards requests whose streams are on other nodes
      */
     public HranaApi(
             NodeId node,
             SqlEngine engine,
             Supplier<ReplicaStatus> status,
+            Supplier<Leadership> leadership,
             BodyReader bodies,
             ClientWatch clients,
             NodeClient nodes) {
@@ -35,7 +38,6 @@ public final class HranaApi implements AutoCloseable {
         StreamForwarding forwarding = new StreamForwarding(status, nodes, clients);
         HttpRequestHandler pipeline =
                 new StreamHandler(PipelineReply::new, "application/json", true, streams, forwarding, bodies, clients);
-        Leadership leadership = new Leadership(status);
         ReplyWriter.Kind lines = (body, stream, baton, json) -> new CursorReply(body, stream, baton, json, leadership);
         HttpRequestHandler cursor = new StreamHandler(lines, "text/plain", true, streams, forwarding, bodies, clients);
         HttpRequestHandler simple =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.id.NodeId;
+import io.lightraft.node.api.Leadership;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.NodeClient;
@@ -43,8 +44,14 @@ class CrowdedNodeTests {
         CompletableFuture<?> others = new CompletableFuture<>();
         try (SingleNode node = new SingleNode(directory, 4);
                 ClientWatch clients = new ClientWatch(WAITING);
-                HranaApi hrana =
-                        new HranaApi(NodeId.of(0), node.database, status, bodies, clients, new NodeClient(null))) {
+                HranaApi hrana = new HranaApi(
+                        NodeId.of(0),
+                        node.database,
+                        status,
+                        () -> Leadership.UNKNOWN,
+                        bodies,
+                        clients,
+                        new NodeClient(null))) {
             List<Route> routes = new ArrayList<>(hrana.routes());
             routes.addAll(HttpApi.routes(
                     node.database,

@@ -3,6 +3,7 @@ package io.lightraft.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.id.NodeId;
+import io.lightraft.node.api.Leadership;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.NodeClient;
@@ -55,6 +56,7 @@ class LoginGuardTests extends HttpApiTestBase {
                 NodeId.of(0),
                 node.database,
                 status,
+                () -> Leadership.UNKNOWN,
                 new BodyReader(100_000, new RequestMemory(150_000)),
                 clients,
                 new NodeClient(null));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.id.NodeId;
+import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
@@ -58,6 +59,7 @@ class StreamForwardingTests {
                 NodeId.of(0),
                 node.database,
                 status,
+                () -> Leadership.UNKNOWN,
                 new BodyReader(100_000, new RequestMemory(150_000)),
                 clients,
                 new NodeClient(null));
