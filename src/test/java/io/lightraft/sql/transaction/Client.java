@@ -1,0 +1,81 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.sql.Database;
+import io.lightraft.sql.Session;
+import io.lightraft.sql.api.ReadLevel;
+import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.command.Statement;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.UUID;
+
+/** A session that gets its answers as {@link Answer} writes them. */
+final class Client {
+
+    /** The key of its COMMIT, by which its entry can be found. So it can commit only once with {@link #commit}. */
+    final String key = UUID.randomUUID().toString();
+
+    private final Database database;
+    private final Session session = new Session();
+    private Duration timeout = Duration.ofSeconds(20);
+
+    Client(Database database) {
+        this.database = database;
+    }
+
+    /** Sets how long its statements wait for others. */
+    Client waitAtMost(Duration newTimeout) {
+        timeout = newTimeout;
+        return this;
+    }
+
+    String ask(String sql) {
+        return ask(Statement.of(sql));
+    }
+
+    String ask(Statement statement) {
+        Answer answer = new Answer();
+        try {
+            database.run(session, statement, new ReadOptions(ReadLevel.LINEARIZABLE, null, timeout, false), answer);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return answer.toString();
+    }
+
+    /** Runs statements that must succeed. */
+    Client run(String... statements) {
+        for (String sql : statements) {
+            assertThat(ask(sql)).as(sql).doesNotStartWith(Answer.FAILED);
+        }
+        return this;
+    }
+
+    /** Returns the rows of a query, without the column names. */
+    String rows(String query) {
+        String answer = ask(query);
+        assertThat(answer).as(query).contains(Answer.BEFORE_ROWS).doesNotStartWith(Answer.FAILED);
+        return answer.substring(answer.indexOf(Answer.BEFORE_ROWS) + Answer.BEFORE_ROWS.length());
+    }
+
+    String commit() {
+        return commit(key);
+    }
+
+    /** Commits with a key. Outside a transaction, this asks for the outcome of the COMMIT with that key. */
+    String commit(String withKey) {
+        session.useKey(withKey);
+        try {
+            return ask("COMMIT");
+        } finally {
+            session.useKey(null);
+        }
+    }
+
+    boolean isInTransaction() {
+        return session.isInTransaction();
+    }
+}

@@ -1,0 +1,174 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+
+/** Plays several clients on a leader in a random order, and keeps what each was answered. */
+final class Interleaving {
+
+    private static final int MAX_OPEN = 6;
+    private static final String CONCURRENT = "BEGIN CONCURRENT";
+    private static final List<String> BEGINS = List.of(
+            CONCURRENT, CONCURRENT, CONCURRENT, CONCURRENT, CONCURRENT, CONCURRENT, CONCURRENT, CONCURRENT,
+            "BEGIN", "BEGIN", "BEGIN IMMEDIATE", "BEGIN READONLY");
+
+    /** A statement that ran, and its answer. */
+    record Exchange(Statement statement, String answer) {
+
+        boolean isRead() {
+            return statement.sql().startsWith("SELECT");
+        }
+    }
+
+    /** A transaction, or a single write outside of one. */
+    static final class Observed {
+        final Client client;
+        final String begin;
+        final List<Exchange> exchanges = new ArrayList<>();
+
+        /** How many entries were applied when it began, and how many were appended when it ended. */
+        final int from;
+
+        int to;
+
+        /** The answer to its COMMIT; empty if it sent none. */
+        CompletableFuture<String> commit = CompletableFuture.completedFuture("");
+
+        Observed(Client client, String begin, int from) {
+            this.client = client;
+            this.begin = begin;
+            this.from = from;
+        }
+
+        @Override
+        public String toString() {
+            StringBuilder text = new StringBuilder(begin + " after " + from + " entries");
+            exchanges.forEach(one -> text.append(
+                    "\n  " + one.statement.sql() + " " + one.statement.positional() + " -- " + one.answer));
+            return text + "\n  COMMIT -- " + commit.join();
+        }
+    }
+
+    private final ScriptedLeader leader;
+    private final Workload workload;
+    private final Random random;
+    private final List<Observed> all = new ArrayList<>();
+    private final List<Observed> open = new ArrayList<>();
+
+    Interleaving(ScriptedLeader leader, Workload workload, Random random) {
+        this.leader = leader;
+        this.workload = workload;
+        this.random = random;
+    }
+
+    List<Observed> play(int turns) {
+        for (int turn = 0; turn < turns; turn++) {
+            int roll = random.nextInt(100);
+            if (open.isEmpty() || roll < 40 && open.size() < MAX_OPEN) {
+                begin();
+            } else if (roll < 88) {
+                continueUntilUnlocked(open.get(random.nextInt(open.size())));
+            } else if (roll < 92) {
+                writeAlone();
+            } else if (roll < 95) {
+                finishCommits();
+            } else {
+                commitSome(1 + random.nextInt(open.size()));
+            }
+        }
+        commitSome(open.size());
+        finishCommits();
+        return all;
+    }
+
+    private void begin() {
+        String begin = BEGINS.get(random.nextInt(BEGINS.size()));
+        Observed begun = new Observed(leader.client(), begin, leader.log.appliedCount());
+        begun.client.run(begin);
+        all.add(begun);
+        open.add(begun);
+        continueUntilUnlocked(begun);
+    }
+
+    /** All other writers would wait for the lock's holder, so it goes on until it ends or becomes concurrent. */
+    private void continueUntilUnlocked(Observed transaction) {
+        step(transaction);
+        while (leader.log.isLocked()) {
+            switch (random.nextInt(6)) {
+                case 0, 1 -> transaction.client.ask("SET TRANSACTION CONCURRENT");
+                case 2 -> {
+                    transaction.commit = CompletableFuture.completedFuture(transaction.client.commit());
+                    ended(transaction);
+                }
+                default -> step(transaction);
+            }
+        }
+    }
+
+    private void step(Observed transaction) {
+        int roll = random.nextInt(100);
+        if (roll < 30 || transaction.begin.endsWith("READONLY")) {
+            ask(transaction, workload.read(), "");
+        } else if (roll < 33) {
+            ask(transaction, workload.read(), " FOR UPDATE");
+        } else if (roll < 41) {
+            ask(transaction, workload.savepoint(), "");
+        } else if (roll < 43) {
+            transaction.client.run("ROLLBACK");
+            ended(transaction);
+        } else {
+            ask(transaction, workload.write(), "");
+        }
+    }
+
+    private void ask(Observed transaction, Statement statement, String suffix) {
+        String answer = transaction.client.ask(
+                new Statement(statement.sql() + suffix, statement.positional(), statement.named()));
+        if (answer.contains("transaction was rolled back")) {
+            transaction.client.ask("ROLLBACK");
+            ended(transaction);
+        } else if (answer.startsWith(Answer.FAILED + SqlErrors.NOT_DONE)) {
+            throw new AssertionError(statement + " was not run: " + answer);
+        } else if (!answer.startsWith(Answer.CONFLICT)) { // with a stale snapshot it goes on, and only reads
+            transaction.exchanges.add(new Exchange(statement, answer));
+        }
+    }
+
+    private void ended(Observed transaction) {
+        transaction.to = leader.log.entries().size();
+        open.remove(transaction);
+    }
+
+    private void writeAlone() {
+        Client client = leader.client();
+        Statement write = workload.write();
+        String answer = client.ask(write);
+        Observed alone = new Observed(client, "", leader.log.entries().size() - 1);
+        alone.exchanges.add(new Exchange(write, answer));
+        alone.to = alone.from + 1;
+        all.add(alone);
+    }
+
+    /** Their entries stay unapplied for some turns, in which others still see the state before them. */
+    private void commitSome(int count) {
+        finishCommits();
+        Collections.shuffle(open, random);
+        List<Observed> members = List.copyOf(open.subList(0, count));
+        List<CompletableFuture<String>> answers = leader.startCommits(
+                members.stream().map(member -> member.client).toList());
+        for (int i = 0; i < count; i++) {
+            members.get(i).commit = answers.get(i);
+            ended(members.get(i));
+        }
+    }
+
+    private void finishCommits() {
+        leader.log.pauseApplying(false);
+        all.forEach(transaction -> transaction.commit.join());
+    }
+}

@@ -1,0 +1,236 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.id.NodeId;
+import io.lightraft.node.api.NodeRole;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.api.Replicator;
+import io.lightraft.node.api.WriteLock;
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.state.Log;
+import io.lightraft.sql.state.SqliteStateMachine;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A leader's log and write lock, with a real state machine. A test can hold back the lock, so that COMMITs gather, and
+ * the applying of entries, so that statements run on a state that lacks them. Thread-safe.
+ */
+final class ScriptedLog implements Replicator<List<StatementResult>>, AutoCloseable {
+
+    private final SqliteStateMachine machine;
+    private final Runnable onChange;
+    private final Log numbering;
+    private final ExecutorService loop = Executors.newSingleThreadExecutor();
+    private final List<CommittedEntry> entries = new ArrayList<>();
+    private final List<CompletableFuture<List<StatementResult>>> results = new ArrayList<>();
+    private final List<Integer> groups = new ArrayList<>();
+    private final Deque<CompletableFuture<WriteLock<List<StatementResult>>>> lockRequests = new ArrayDeque<>();
+    private @Nullable Lock holder;
+    private int applied;
+    private int awaitedEntries;
+    private boolean locksPaused;
+    private boolean applyPaused;
+    private volatile long term = 1;
+
+    /** @param onChange runs after entries were appended */
+    ScriptedLog(SqliteStateMachine machine, Runnable onChange) {
+        this.machine = machine;
+        this.onChange = onChange;
+        numbering = new Log(machine.appliedIndex());
+    }
+
+    synchronized void pauseLocks(boolean paused) {
+        locksPaused = paused;
+        advanceLater();
+    }
+
+    /** While paused, entries are applied only when a write or a request for the lock has to wait for them. */
+    synchronized void pauseApplying(boolean paused) {
+        applyPaused = paused;
+        advanceLater();
+    }
+
+    /** Lets this node win another election. */
+    void beginNextTerm() {
+        term++;
+    }
+
+    synchronized boolean isLocked() {
+        return holder != null && !holder.isOver();
+    }
+
+    synchronized List<CommittedEntry> entries() {
+        return List.copyOf(entries);
+    }
+
+    /** Returns what applying gave for the entry at a position of {@link #entries}. */
+    synchronized List<StatementResult> results(int position) {
+        return results.get(position).getNow(null);
+    }
+
+    synchronized int appliedCount() {
+        return applied;
+    }
+
+    synchronized int unappliedCount() {
+        return entries.size() - applied;
+    }
+
+    /** Returns the size of each group that was appended. */
+    synchronized List<Integer> groups() {
+        return List.copyOf(groups);
+    }
+
+    private synchronized CompletableFuture<List<StatementResult>> append(byte[] command) {
+        CompletableFuture<List<StatementResult>> result = new CompletableFuture<>();
+        entries.add(numbering.entry(command));
+        results.add(result);
+        advanceLater();
+        return result;
+    }
+
+    private void advanceLater() {
+        if (!loop.isShutdown()) {
+            loop.execute(this::advance);
+        }
+    }
+
+    private void advance() {
+        List<CommittedEntry> batch;
+        List<CompletableFuture<List<StatementResult>>> waiting;
+        synchronized (this) {
+            boolean due = !applyPaused || !lockRequests.isEmpty() || applied < awaitedEntries;
+            int end = due ? entries.size() : applied;
+            batch = List.copyOf(entries.subList(applied, end));
+            waiting = List.copyOf(results.subList(applied, end));
+        }
+        if (!batch.isEmpty()) {
+            apply(batch, waiting);
+        }
+        grantLock();
+        onChange.run();
+    }
+
+    private void apply(List<CommittedEntry> batch, List<CompletableFuture<List<StatementResult>>> waiting) {
+        try {
+            List<List<StatementResult>> done = machine.apply(batch);
+            synchronized (this) {
+                applied += batch.size();
+            }
+            for (int i = 0; i < batch.size(); i++) {
+                waiting.get(i).complete(done.get(i));
+            }
+        } catch (RuntimeException e) {
+            waiting.forEach(result -> result.completeExceptionally(e));
+        }
+    }
+
+    private void grantLock() {
+        CompletableFuture<WriteLock<List<StatementResult>>> request;
+        Lock granted = new Lock();
+        synchronized (this) {
+            if (locksPaused || isLocked() || unappliedCount() > 0 || lockRequests.isEmpty()) {
+                return;
+            }
+            request = lockRequests.remove();
+            holder = granted;
+        }
+        request.complete(granted);
+    }
+
+    @Override
+    public synchronized CompletableFuture<List<StatementResult>> propose(byte[] command, Duration timeout) {
+        if (isLocked()) {
+            return CompletableFuture.failedFuture(new ReplicaException.Busy("a transaction holds the write lock"));
+        }
+        awaitedEntries = entries.size() + 1;
+        return append(command);
+    }
+
+    @Override
+    public CompletableFuture<Long> readIndex(Duration timeout) {
+        return CompletableFuture.completedFuture(machine.appliedIndex());
+    }
+
+    @Override
+    public synchronized CompletableFuture<WriteLock<List<StatementResult>>> lockWrites(Duration timeout) {
+        CompletableFuture<WriteLock<List<StatementResult>>> request = new CompletableFuture<>();
+        lockRequests.add(request);
+        advanceLater();
+        return request;
+    }
+
+    @Override
+    public ReplicaStatus status() {
+        NodeId id = NodeId.of(0);
+        ReplicaStatus.Counts counts = ReplicaStatus.Counts.NONE;
+        return new ReplicaStatus(id, NodeRole.LEADER, term, id, 0, 0, 0, 0, 0, true, null, null, null, counts, List.of());
+    }
+
+    private final class Lock implements WriteLock<List<StatementResult>> {
+
+        private final long ofTerm = term;
+        private volatile boolean released;
+
+        @Override
+        public long term() {
+            return ofTerm;
+        }
+
+        @Override
+        public CompletableFuture<List<StatementResult>> append(byte[] command, boolean last) {
+            synchronized (ScriptedLog.this) {
+                released |= last;
+                awaitedEntries = entries.size() + 1;
+                return ScriptedLog.this.append(command);
+            }
+        }
+
+        @Override
+        public List<CompletableFuture<List<StatementResult>>> appendAll(List<LongFunction<byte[]>> commands) {
+            synchronized (ScriptedLog.this) {
+                released = true;
+                groups.add(commands.size());
+                List<CompletableFuture<List<StatementResult>>> appended = new ArrayList<>();
+                for (LongFunction<byte[]> command : commands) {
+                    long previous = entries.get(entries.size() - 1).index();
+                    appended.add(ScriptedLog.this.append(command.apply(previous)));
+                }
+                return appended;
+            }
+        }
+
+        @Override
+        public boolean isContended() {
+            return false;
+        }
+
+        @Override
+        public boolean isOver() {
+            return released || ofTerm != term;
+        }
+
+        @Override
+        public void release() {
+            synchronized (ScriptedLog.this) {
+                released = true;
+                advanceLater();
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        loop.shutdown();
+    }
+}

@@ -1,0 +1,101 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.transaction.Interleaving.Exchange;
+import io.lightraft.sql.transaction.Interleaving.Observed;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Runs what clients did on plain SQLite, one transaction after the other in the order of the log, and compares every
+ * answer. A transaction that only read must fit one state between its beginning and its end.
+ */
+final class SerialOrder {
+
+    private final PlainSession plain;
+    private final List<Observed> writers = new ArrayList<>();
+    private final List<Observed> readers = new ArrayList<>();
+
+    SerialOrder(PlainSession plain, List<Observed> observed) {
+        this.plain = plain;
+        writers.addAll(observed);
+        observed.stream().filter(SerialOrder::hasOnlyRead).forEach(readers::add);
+    }
+
+    private static boolean hasOnlyRead(Observed transaction) {
+        return transaction.exchanges.stream()
+                .allMatch(exchange ->
+                        exchange.isRead() || exchange.statement().sql().matches("(SAVEPOINT|RELEASE|ROLLBACK) .*"));
+    }
+
+    /** @param first how many entries the plain database already reflects */
+    void check(List<CommittedEntry> log, int first) {
+        placeReaders(first);
+        for (int position = first; position < log.size(); position++) {
+            Command command = CommandCodec.decode(log.get(position).command().duplicate());
+            plain.reset();
+            if (command instanceof Command.Transaction transaction) {
+                run(transaction);
+            } else {
+                runWrite(position);
+            }
+            placeReaders(position + 1);
+        }
+        assertThat(readers).as("readers that saw no single state").isEmpty();
+        assertThat(writers)
+                .as("transactions that were called committed, and are not in the log")
+                .noneMatch(left -> !hasOnlyRead(left) && left.commit.join().equals(Answer.OK));
+    }
+
+    private void runWrite(int position) {
+        Observed alone = writers.stream()
+                .filter(writer -> writer.begin.isEmpty() && writer.from == position)
+                .findFirst()
+                .orElseThrow();
+        Exchange write = alone.exchanges.get(0);
+        assertThat(write.answer()).as("%s", alone).isEqualTo(plain.ask(write.statement()));
+    }
+
+    private void run(Command.Transaction entry) {
+        Observed observed = writers.stream()
+                .filter(writer -> writer.client.key.equals(entry.key().text()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("a transaction is in the log twice"));
+        writers.remove(observed);
+        Deque<Statement> logged = new ArrayDeque<>();
+        entry.forEachStatement(logged::add);
+        assertThat(logged)
+                .as("the log has the writes, and no reads, of %s", observed)
+                .hasSize((int)
+                        observed.exchanges.stream().filter(one -> !one.isRead()).count());
+
+        plain.ask("BEGIN");
+        for (Exchange exchange : observed.exchanges) {
+            Statement given = exchange.statement();
+            Statement recorded = exchange.isRead() ? given : logged.remove();
+            Statement statement = given.sql().startsWith("INSERT") ? recorded : given; // with its reserved rowid
+            assertThat(exchange.answer()).as("%s in %s", statement, observed).isEqualTo(plain.ask(statement));
+        }
+        String commit = plain.ask("COMMIT");
+        plain.ask("ROLLBACK"); // a deferred key has left it open
+        assertThat(observed.commit.join()).as("%s", observed).startsWith(commit);
+    }
+
+    private void placeReaders(int entries) {
+        readers.removeIf(reader -> reader.from <= entries && entries <= reader.to && fits(reader));
+    }
+
+    private boolean fits(Observed reader) {
+        plain.reset();
+        return reader.exchanges.stream()
+                .filter(Exchange::isRead)
+                .allMatch(read -> read.answer().equals(plain.ask(read.statement())));
+    }
+}
