@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param whole false if the text was too long and was cut short
  */
-record StatementShape(String sql, boolean whole) {
+public record StatementShape(String sql, boolean whole) {
 
     static final int MAX_CHARACTERS = 4_000;
     /** How many characters of a statement are read. A list of constants may go on for megabytes. */
@@ -27,7 +27,7 @@ record StatementShape(String sql, boolean whole) {
      */
     private static final Set<String> BEFORE_VALUES = Set.of("LIKE", "GLOB", "MATCH", "REGEXP", "BETWEEN", "IS");
 
-    static StatementShape of(String given) {
+    public static StatementShape of(String given) {
         boolean cut = given.length() > MAX_READ;
         String sql = new Writer(cut ? given.substring(0, MAX_READ) : given).shape();
         boolean whole = !cut && sql.length() <= MAX_CHARACTERS;
@@ -132,10 +132,11 @@ record StatementShape(String sql, boolean whole) {
             return token.kind() == Kind.OTHER && Character.isDigit(text.charAt(token.start()));
         }
 
+        /** Looks at the opening quote, as a statement that was cut short may lack the closing one. */
         private boolean isBlob(Token token) {
             return token.kind() == Kind.OTHER
                     && token.end() - token.start() > 1
-                    && text.charAt(token.end() - 1) == '\'';
+                    && text.charAt(token.start() + 1) == '\'';
         }
 
         private boolean isColumnNumber() {

@@ -51,6 +51,13 @@ class StatementShapeTests {
     }
 
     @Test
+    void hidesAConstantThatWasCutShort() {
+        assertThat(StatementShape.of("UPDATE t SET a = 'secr").sql()).isEqualTo("UPDATE t SET a = ?");
+        assertThat(StatementShape.of("UPDATE t SET a = x'00ff").sql()).isEqualTo("UPDATE t SET a = ?");
+        assertThat(StatementShape.of("UPDATE t SET a = \"secr").sql()).isEqualTo("UPDATE t SET a = ?");
+    }
+
+    @Test
     void isCutWhereItIsTooLong() {
         String names = IntStream.range(0, 5_000).mapToObj(i -> "c" + i).collect(Collectors.joining(", "));
         StatementShape shape = StatementShape.of("SELECT " + names + " FROM t");
