@@ -12,6 +12,9 @@ groups:
       - alert: LightraftRequestsFail
         expr: rate(lightraft_sql_requests_seconds_count{outcome=~"refused|unknown"}[5m]) > 0
         annotations: {summary: "clients are turned away, or don't know whether their write was done"}
+      - alert: LightraftWriteLockHeld
+        expr: lightraft_sql_lock_held_seconds > 10 and lightraft_sql_lock_waiting > 0
+        annotations: {summary: "a transaction is blocking all writes; GET /admin/transactions shows which"}
       - alert: LightraftDiskFull
         expr: lightraft_disk_free_bytes < 1e9
         annotations: {summary: "less than 1 GB of a node's disk is free"}

@@ -197,6 +197,38 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/SlowStatements" }
         default: { $ref: "#/components/responses/Problem" }
+  /admin/transactions:
+    get:
+      tags: [Cluster]
+      operationId: transactions
+      x-role: read
+      summary: Lists the open transactions, the holder of the write lock, and conflicts. For the role read.
+      description: The leader answers. Totals count from its start. Statements have a ? for each constant.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
+      responses:
+        "200": { $ref: "#/components/responses/Transactions" }
+        default: { $ref: "#/components/responses/Problem" }
+  /admin/transactions/{id}:
+    delete:
+      tags: [Cluster]
+      operationId: endTransaction
+      summary: Rolls a transaction back. Its client gets an error that asks for a retry.
+      description: Answers 404 if the transaction is not open, and 409 if it is already committing.
+      parameters:
+        - name: id
+          in: path
+          required: true
+          schema: { type: string, format: uuid }
+          example: 3f2b8c1e-7a45-4d09-9c6e-51b0d2a7e884
+        - $ref: "#/components/parameters/adminTimeout"
+      responses:
+        "200":
+          description: The transaction as it was before it was rolled back.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Transaction" }
+        default: { $ref: "#/components/responses/Problem" }
   /admin/login:
     post:
       tags: [Cluster]
@@ -902,6 +934,50 @@ components:
                           longestMillis: { type: integer, format: int64 }
                           lastMillis: { type: integer, format: int64, description: "When, in milliseconds since 1970." }
                           outcome: { type: string, enum: [done, failed, refused, unknown] }
+    Transactions:
+      description: The transactions on the leader.
+      content:
+        application/json:
+          schema:
+            type: object
+            properties:
+              leaderId: { $ref: "#/components/schemas/NodeId" }
+              holder:
+                description: The transaction that holds the write lock, if any.
+                oneOf: [{ $ref: "#/components/schemas/Transaction" }, { type: "null" }]
+              waiting: { type: integer, description: "Writes, statements and COMMITs that are waiting for the write lock." }
+              lockWaits:
+                type: object
+                properties:
+                  count: { type: integer, format: int64 }
+                  totalMillis: { type: integer, format: int64 }
+                  longestMillis: { type: integer, format: int64, description: Of the last minute or two. }
+              open:
+                type: array
+                description: Oldest first.
+                items: { $ref: "#/components/schemas/Transaction" }
+              conflicts:
+                type: object
+                properties:
+                  count: { type: integer, format: int64 }
+                  statements:
+                    type: array
+                    description: The 100 that conflicted most recently, most frequent first.
+                    items:
+                      type: object
+                      properties:
+                        id: { type: string, description: The label of this statement in the metrics. }
+                        sql: { type: string, description: Empty if no single statement caused the conflicts. }
+                        cause: { type: string }
+                        count: { type: integer, format: int64 }
+                        lastMillis: { type: integer, format: int64, description: "The time of the last one, since 1970." }
+              groups:
+                type: object
+                description: The groups in which concurrent transactions were committed.
+                properties:
+                  count: { type: integer, format: int64 }
+                  transactions: { type: integer, format: int64 }
+                  largest: { type: integer }
     Members:
       description: The members.
       content:
@@ -1025,6 +1101,18 @@ components:
         logBytes: { type: integer, format: int64 }
         certificateDaysLeft: { type: integer }
         unsavedSeconds: { type: number, description: The age of the oldest write that the backup lacks. }
+    Transaction:
+      type: object
+      properties:
+        id: { type: string, format: uuid }
+        client: { type: string, description: "The user, if there is one, and the client's address." }
+        nodeId: { $ref: "#/components/schemas/NodeId" }
+        mode: { type: string, enum: [DEFAULT, CONCURRENT] }
+        state: { type: string, enum: [IDLE, RUNNING, WAITING, COMMITTING] }
+        firstStatement: { type: string, description: Empty if there was none after BEGIN yet. }
+        ageMillis: { type: integer, format: int64 }
+        idleMillis: { type: integer, format: int64 }
+        lockMillis: { type: [integer, "null"], format: int64, description: How long it has held the write lock. }
     NewMember:
       type: object
       required: [nodeId]

@@ -133,6 +133,8 @@ class ArchitectureTests {
             .definedBy(ROOT + "sql.transaction")
             .layer("latency")
             .definedBy(ROOT + "sql.latency")
+            .layer("activity")
+            .definedBy(ROOT + "sql.activity")
             .layer("sessions")
             .definedBy(ROOT + "sql", ROOT + "sql.api")
             .layer("backup")
@@ -145,6 +147,8 @@ class ArchitectureTests {
             .mayOnlyAccessLayers("command")
             .whereLayer("latency")
             .mayOnlyAccessLayers("text")
+            .whereLayer("activity")
+            .mayOnlyAccessLayers("latency")
             .whereLayer("function")
             .mayOnlyAccessLayers("command")
             .whereLayer("file")
@@ -156,7 +160,7 @@ class ArchitectureTests {
             .whereLayer("rowid")
             .mayOnlyAccessLayers("command", "text", "file", "state")
             .whereLayer("transaction")
-            .mayOnlyAccessLayers("command", "text", "file", "table", "state", "rowid");
+            .mayOnlyAccessLayers("command", "text", "file", "table", "state", "rowid", "latency", "activity");
 
     /** A backup must be reachable without a node, for example after all nodes were lost. */
     @ArchTest

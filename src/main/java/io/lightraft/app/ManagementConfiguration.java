@@ -5,6 +5,7 @@ import io.lightraft.app.meter.CertificateMeters;
 import io.lightraft.app.meter.ClientMeters;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
+import io.lightraft.app.meter.TransactionMeters;
 import io.lightraft.app.meter.TransportMeters;
 import io.lightraft.backup.save.BackupStatus;
 import io.lightraft.backup.save.ContinuousBackup;
@@ -63,9 +64,13 @@ class ManagementConfiguration {
     }
 
     @Bean
-    MeterBinder clientMeters(
-            RequestLog requests, TransactionServer transactions, QueryListener listener, HranaApi hrana) {
-        return new ClientMeters(requests, transactions, listener, hrana);
+    MeterBinder clientMeters(RequestLog requests, QueryListener listener, HranaApi hrana) {
+        return new ClientMeters(requests, listener, hrana);
+    }
+
+    @Bean
+    MeterBinder transactionMeters(TransactionServer transactions) {
+        return new TransactionMeters(transactions);
     }
 
     @Bean

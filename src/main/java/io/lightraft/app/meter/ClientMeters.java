@@ -5,16 +5,14 @@ import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.sql.RequestLog;
 import io.lightraft.sql.RequestLog.Outcome;
 import io.lightraft.sql.RequestLog.Purpose;
-import io.lightraft.sql.transaction.TransactionServer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Locale;
 
-/** Metrics of a node's clients: their requests, sessions and transactions. */
-public record ClientMeters(RequestLog requests, TransactionServer transactions, QueryListener listener, HranaApi hrana)
-        implements MeterBinder {
+/** Metrics of a node's clients: their requests and sessions. */
+public record ClientMeters(RequestLog requests, QueryListener listener, HranaApi hrana) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
@@ -28,9 +26,6 @@ public record ClientMeters(RequestLog requests, TransactionServer transactions, 
                         requests.durations(purpose, outcome));
             }
         }
-        Gauge.builder("lightraft.sql.transactions", transactions, TransactionServer::openTransactions)
-                .description("On the leader: open transactions, of all nodes' clients")
-                .register(registry);
         Gauge.builder("lightraft.nc.sessions", listener, QueryListener::sessions)
                 .description("Clients that are connected as by nc")
                 .register(registry);

@@ -11,6 +11,7 @@ import io.lightraft.server.access.Users;
 import io.lightraft.server.console.ClusterView;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.transaction.TransactionServer;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,6 +40,7 @@ public class AdminConfiguration {
             NodeClient nodes,
             Users users,
             ClusterView view,
+            TransactionServer transactions,
             @Nullable ContinuousBackup backup) {
         List<AdminRoute> routes = Stream.of(
                         new ClusterRoutes(view, users.sessionTokens()).all(),
@@ -46,6 +48,7 @@ public class AdminConfiguration {
                         new SkipRoutes(replica, stateMachine::registry, database.commands()::register).all(),
                         new VerifyRoutes(database.commands()::hashContent).all(),
                         new SettingsRoutes(database.commands()::settings, database.commands()::changeSettings).all(),
+                        new TransactionRoutes(transactions).all(),
                         new UserRoutes(users).all(),
                         new BackupRoutes(backup).all())
                 .flatMap(List::stream)

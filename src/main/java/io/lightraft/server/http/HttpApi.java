@@ -57,7 +57,8 @@ public final class HttpApi {
                 // The console needs these for every user.
                 new Route("/admin/cluster", UserRole.METRICS, management),
                 new Route("/admin/login", UserRole.METRICS, management),
-                new Route("/admin/slow", UserRole.READ, management));
+                new Route("/admin/slow", UserRole.READ, management),
+                new Route("/admin/transactions", UserRole.READ, management));
     }
 
     private static Route get(String path, UserRole role, ApiHandler.Endpoint endpoint) {

@@ -16,6 +16,7 @@ record Conflict(String cause, String statement) {
     static final Conflict SCHEMA =
             new Conflict("the schema, its statistics or the cluster's settings have changed", "");
     static final Conflict TOO_MUCH_READ = new Conflict("it has read too much to be checked again", "");
+    static final Conflict WHEN_APPLIED = new Conflict("the database changed before it was committed", "");
 
     private static final int MAX_SHOWN_CHARS = 300;
 

@@ -250,8 +250,8 @@ final class LiveTransaction {
         }
     }
 
-    /** Returns false if the transaction was over already. */
-    private synchronized boolean end(String reason) {
+    /** Returns false if the transaction was over already, or is on its way into the log. */
+    synchronized boolean end(String reason) {
         if (endReason != null) {
             return false;
         }

@@ -231,6 +231,7 @@ final class RequestRunner {
             live.park(leadership.term());
         }
         waiting = true;
+        Runnable endTiming = leader.stats().timeSharedRequest();
         try {
             leader.writer()
                     .run(live, (connection, transcript) -> runShared(statements, connection, transcript), deadline);
@@ -241,6 +242,7 @@ final class RequestRunner {
             }
             statements.needsLock = true; // it is heavy
         } finally {
+            endTiming.run();
             endWait();
         }
     }
@@ -296,6 +298,7 @@ final class RequestRunner {
             Conflict conflict = live.takeLock(lock, deadline);
             if (conflict == null) {
                 fresh = true;
+                leader.stats().tookLock(live, lock);
             } else if (concurrent) {
                 throw new TransactionEndedException(conflict);
             } else {

@@ -4,15 +4,21 @@ import io.lightraft.id.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
+import io.lightraft.sql.activity.TransactionReport.Mode;
+import io.lightraft.sql.activity.TransactionReport.State;
+import io.lightraft.sql.activity.TransactionReport.Transaction;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.latency.StatementShape;
 import io.lightraft.sql.state.CommandExecutor.TransactionLost;
+import io.lightraft.sql.state.Replay;
 import io.lightraft.sql.transaction.TransactionReply.Status;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -152,6 +158,9 @@ final class ServedTransaction {
         CompletableFuture<TransactionReply> answer = outcome.handle((results, failure) -> {
             live.close("it was committed"); // before the reply, so that the next transaction finds no reserved rowids
             committing = false;
+            if (results != null && results.size() == 1 && Replay.CONFLICT.equals(results.get(0))) {
+                leader.stats().conflict(Conflict.WHEN_APPLIED);
+            }
             return failure == null
                     ? TransactionReply.ofCommit(key, results)
                             .appliedAt(leader.appliedIndex().getAsLong())
@@ -248,9 +257,22 @@ final class ServedTransaction {
         return committing;
     }
 
-    /** Returns the beginning of its first statement other than BEGIN; empty if there was none yet. */
-    String firstStatement() {
-        return firstStatement;
+    /** Describes the transaction for operators. */
+    Transaction describe(UUID id, TransactionStats.@Nullable Holder holder) {
+        State busy = runner.isWaiting() ? State.WAITING : State.RUNNING;
+        State state = committing ? State.COMMITTING : running == null ? State.IDLE : busy;
+        long idleSinceNanos = usedNanos;
+        long now = leader.time().nanoTime();
+        return new Transaction(
+                id,
+                client,
+                origin.index(),
+                runner.isConcurrent() ? Mode.CONCURRENT : Mode.DEFAULT,
+                state,
+                StatementShape.of(firstStatement).sql(),
+                (now - startNanos) / 1_000_000,
+                state == State.IDLE ? (now - idleSinceNanos) / 1_000_000 : 0,
+                holder != null && holder.live() == live ? holder.heldMillis() : null);
     }
 
     /** When its last request came or was answered. */

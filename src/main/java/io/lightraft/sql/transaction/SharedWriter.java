@@ -156,6 +156,10 @@ final class SharedWriter implements AutoCloseable {
         return !queue.isEmpty();
     }
 
+    int queueLength() {
+        return queue.size();
+    }
+
     private void loop() {
         long enteredNanos = 0;
         long usedNanos = 0;

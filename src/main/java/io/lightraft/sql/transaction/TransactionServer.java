@@ -5,6 +5,9 @@ import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.RepeatedTask;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
+import io.lightraft.sql.activity.TransactionReport;
+import io.lightraft.sql.activity.TransactionReport.LockWaits;
+import io.lightraft.sql.activity.TransactionReport.Transaction;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.file.Directories;
@@ -15,8 +18,10 @@ import io.lightraft.sql.rowid.TransactionRowids;
 import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.sql.transaction.TransactionReply.Status;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +47,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(TransactionServer.class);
 
+    private static final String ENDED_BY_OPERATOR = "an operator ended it";
     private static final int MAX_OPEN = 256;
     private static final long POLL_MILLIS = 50;
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
@@ -190,6 +196,68 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     public TransactionStats stats() {
         return stats;
+    }
+
+    /** How many writes, statements and COMMITs are waiting for the write lock. */
+    public int waitingForLock() {
+        int writers = replicator.status().counts().waitingWriters();
+        if (stats.holder() == null) {
+            return writers;
+        }
+        long commits = open.values().stream()
+                .filter(served -> served.isCommitting() && served.live.isParked() && !served.isOver())
+                .count();
+        // The COMMITs share one request for the lock, which is among the writers.
+        return writers + services.writer().queueLength() + (int) Math.max(0, commits - 1);
+    }
+
+    /** Describes the transactions for operators, without holding any of them up. */
+    public TransactionReport report() {
+        TransactionStats.Holder holder = stats.holder();
+        List<Transaction> all = open.entrySet().stream()
+                .filter(entry -> !entry.getValue().isOver() || entry.getValue().isCommitting())
+                .map(entry -> entry.getValue().describe(shownId(entry.getKey()), holder))
+                .sorted(Comparator.comparingLong(Transaction::ageMillis).reversed())
+                .toList();
+        return new TransactionReport(
+                replicator.status().nodeId().index(),
+                all.stream().filter(one -> one.lockMillis() != null).findAny().orElse(null),
+                waitingForLock(),
+                LockWaits.of(stats.lockWaits()),
+                all,
+                stats.conflicts().report(),
+                stats.groups());
+    }
+
+    /**
+     * Rolls a transaction back for an operator.
+     *
+     * @return the transaction as it was, or null if it is not open
+     * @throws ReplicaException.Busy if it is committing
+     */
+    public @Nullable Transaction rollBack(UUID id) {
+        ServedTransaction served = open.entrySet().stream()
+                .filter(entry -> shownId(entry.getKey()).equals(id))
+                .map(Map.Entry::getValue)
+                .findAny()
+                .orElse(null);
+        if (served == null) {
+            return null;
+        }
+        Transaction was = served.describe(id, stats.holder());
+        if (!served.isCommitting() && served.live.end(ENDED_BY_OPERATOR)) { // a COMMIT that comes later fails
+            served.live.close(ENDED_BY_OPERATOR);
+            log.info("An operator rolled back transaction {} of {}", id, served.client);
+            return was;
+        } else if (served.isCommitting()) {
+            throw new ReplicaException.Busy("transaction " + id + " is already committing, and can't be rolled back.");
+        }
+        return null;
+    }
+
+    /** A hash of the name, which is the key of the COMMIT and so must stay hidden from other users. */
+    private static UUID shownId(UUID name) {
+        return UUID.nameUUIDFromBytes(name.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     long appliedIndex() {

@@ -1,40 +1,79 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.node.api.DurationStats;
-import java.util.concurrent.atomic.LongAdder;
+import io.lightraft.node.api.WriteLock;
+import io.lightraft.sql.activity.ConflictCounts;
+import io.lightraft.sql.activity.TransactionReport.Groups;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** What the transactions on this leader have waited for, and failed at, since the node started. Thread-safe. */
+/** The lock waits, conflicts and commit groups of the transactions on this node, since it started. Thread-safe. */
 public final class TransactionStats {
 
-    private final DurationStats lockWaits = new DurationStats();
-    private final LongAdder conflicts = new LongAdder();
-    private final LongAdder groups = new LongAdder();
-    private final LongAdder groupMembers = new LongAdder();
+    /** A transaction that took the write lock. */
+    record Holder(LiveTransaction live, WriteLock<?> lock, long sinceNanos) {
 
-    /** How long transactions have waited for the write lock. */
+        long heldMillis() {
+            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
+        }
+    }
+
+    private final DurationStats lockWaits = new DurationStats();
+    private final ConflictCounts conflicts = new ConflictCounts();
+    private volatile @Nullable Holder lastHolder;
+    private Groups groups = new Groups(0, 0, 0);
+
+    /** How long statements of transactions have waited for the write lock, or for its holder to finish. */
     public DurationStats lockWaits() {
         return lockWaits;
     }
 
-    public long conflicts() {
-        return conflicts.sum();
+    public ConflictCounts conflicts() {
+        return conflicts;
     }
 
-    /** How many groups of concurrent transactions were appended. */
-    public long groups() {
-        return groups.sum();
+    public synchronized Groups groups() {
+        return groups;
     }
 
-    public long groupMembers() {
-        return groupMembers.sum();
+    /** How long the current holder has held the write lock; 0 if no transaction holds it. */
+    public long lockHeldMillis() {
+        Holder holder = holder();
+        return holder == null ? 0 : holder.heldMillis();
+    }
+
+    @Nullable
+    Holder holder() {
+        Holder last = lastHolder;
+        return last == null || last.lock.isOver() ? null : last;
+    }
+
+    void tookLock(LiveTransaction live, WriteLock<?> lock) {
+        lastHolder = new Holder(live, lock, System.nanoTime());
+    }
+
+    /**
+     * Starts timing a request on the {@link SharedWriter}. It counts as a lock wait if a transaction held the lock at any
+     * time in between.
+     *
+     * @return ends the timing
+     */
+    Runnable timeSharedRequest() {
+        long startNanos = System.nanoTime();
+        boolean wasLocked = holder() != null;
+        return () -> {
+            Holder last = lastHolder;
+            if (wasLocked || last != null && last.sinceNanos - startNanos > 0) {
+                lockWaits.add(System.nanoTime() - startNanos);
+            }
+        };
     }
 
     void conflict(Conflict conflict) {
-        conflicts.increment();
+        conflicts.add(conflict.statement(), conflict.cause(), System.currentTimeMillis());
     }
 
-    void committedGroup(int members) {
-        groups.increment();
-        groupMembers.add(members);
+    synchronized void committedGroup(int members) {
+        groups = new Groups(groups.count() + 1, groups.transactions() + members, Math.max(groups.largest(), members));
     }
 }

@@ -1,0 +1,79 @@
+package io.lightraft.app.meter;
+
+import io.lightraft.sql.activity.ConflictCounts;
+import io.lightraft.sql.transaction.TransactionServer;
+import io.lightraft.sql.transaction.TransactionStats;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Metrics of interactive transactions. They run on the leader, so only its values change. */
+public record TransactionMeters(TransactionServer transactions) implements MeterBinder {
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        TransactionStats stats = transactions.stats();
+        Gauge.builder("lightraft.sql.transactions", transactions, TransactionServer::openTransactions)
+                .description("On the leader: open transactions, of all nodes' clients")
+                .register(registry);
+        Gauge.builder("lightraft.sql.lock.waiting", transactions, TransactionServer::waitingForLock)
+                .description("On the leader: writes, statements and COMMITs that are waiting for the write lock")
+                .register(registry);
+        TimeGauge.builder("lightraft.sql.lock.held", stats, TimeUnit.MILLISECONDS, TransactionStats::lockHeldMillis)
+                .description("On the leader: how long the current holder has held the write lock")
+                .register(registry);
+        new Timers(registry)
+                .show(
+                        "lightraft.sql.lock.wait",
+                        Tags.empty(),
+                        "Time that statements of transactions waited for the write lock",
+                        stats.lockWaits());
+        FunctionCounter.builder("lightraft.sql.commit.groups", stats, now -> now.groups().count())
+                .description("Groups in which concurrent transactions were committed")
+                .register(registry);
+        FunctionCounter.builder("lightraft.sql.commit.group.members", stats, now -> now.groups().transactions())
+                .description("Concurrent transactions that were committed in groups")
+                .register(registry);
+        FunctionCounter.builder("lightraft.sql.conflicts", stats.conflicts(), ConflictCounts::total)
+                .description("Transactions that failed because of a conflict with another write")
+                .register(registry);
+        stats.conflicts().onConflict(new StatementCounters(registry)::increment);
+    }
+
+    /**
+     * A counter for each of the first statements that conflict, and one for the rest. The label is an id rather than the
+     * SQL, which the role {@code metrics} may not see.
+     */
+    private static final class StatementCounters {
+
+        private final MeterRegistry registry;
+        private final Map<String, Counter> counters = new HashMap<>();
+        private final Counter other;
+
+        StatementCounters(MeterRegistry registry) {
+            this.registry = registry;
+            other = register("other");
+        }
+
+        synchronized void increment(String id) {
+            if (counters.size() < ConflictCounts.MAX_STATEMENTS) {
+                counters.computeIfAbsent(id, this::register);
+            }
+            counters.getOrDefault(id, other).increment();
+        }
+
+        private Counter register(String id) {
+            return Counter.builder("lightraft.sql.statement.conflicts")
+                    .tag("statement", id)
+                    .description("Conflicts by statement; the list of transactions has the SQL of each id")
+                    .register(registry);
+        }
+    }
+}
