@@ -2,6 +2,7 @@ package io.lightraft.embedded.actuator;
 
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
+import io.lightraft.app.meter.TransactionMeters;
 import io.lightraft.app.meter.TransportMeters;
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.embedded.LightraftAutoConfiguration;
@@ -10,6 +11,7 @@ import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.server.http.actuator.ActuatorConfiguration;
 import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.transaction.TransactionServer;
 import io.lightraft.storage.DurableLog;
 import io.lightraft.transport.HttpTransport;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -60,6 +62,16 @@ public class LightraftActuatorAutoConfiguration {
                 SqliteStateMachine machine = node.part(SqliteStateMachine.class);
                 if (replica != null && snapshots != null && log != null && machine != null) {
                     new StorageMeters(replica, snapshots, log, machine.file()).bindTo(registry);
+                }
+            };
+        }
+
+        @Bean
+        MeterBinder lightraftTransactionMeters(EmbeddedNode node) {
+            return registry -> {
+                TransactionServer transactions = node.part(TransactionServer.class);
+                if (transactions != null) {
+                    new TransactionMeters(transactions).bindTo(registry);
                 }
             };
         }

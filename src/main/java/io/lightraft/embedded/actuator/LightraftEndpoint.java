@@ -6,16 +6,19 @@ import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.backup.Backups;
 import io.lightraft.sql.state.RefusedStatements;
 import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.transaction.TransactionServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
@@ -26,12 +29,15 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.util.MimeTypeUtils;
 
 /**
  * {@code /actuator/lightraft}: the operations for managing the cluster.
  *
  * <pre>
  * GET  /actuator/lightraft/backup                 the database, as a SQLite file
+ * GET  /actuator/lightraft/transactions           the open transactions; only at the leader
+ * POST /actuator/lightraft/rollback {"id": "…"}     ends one of them; only at the leader
  * POST /actuator/lightraft/verify                 compares the content of all nodes
  * POST /actuator/lightraft/leader   {"nodeId": 1}   transfers leadership
  * POST /actuator/lightraft/remove   {"nodeId": 2}   removes a node
@@ -56,12 +62,21 @@ public final class LightraftEndpoint {
     }
 
     /**
-     * Downloads a backup of the database.
+     * Downloads a backup of the database, or lists the transactions.
      *
-     * @return the backup, or null (a 404) if the path is not {@code backup} or the node is not running
+     * @return null (a 404) for any other path, and for a backup if the node is not running
      */
-    @ReadOperation(produces = "application/octet-stream")
+    @ReadOperation(produces = {"application/octet-stream", "application/json"})
     public @Nullable Object read(@Selector String what) throws IOException {
+        if (what.equals("transactions")) {
+            try {
+                return new WebEndpointResponse<>(transactions().report(), MimeTypeUtils.APPLICATION_JSON);
+            } catch (ReplicaException e) {
+                WebEndpointResponse<?> refusal = refusal(e);
+                return new WebEndpointResponse<>(
+                        refusal.getBody(), refusal.getStatus(), MimeTypeUtils.APPLICATION_JSON);
+            }
+        }
         Backups backups = node.part(Backups.class);
         return what.equals("backup") && backups != null
                 ? BackupStream.of(backups.take(ReadOptions.DEFAULT, false))
@@ -75,10 +90,15 @@ public final class LightraftEndpoint {
      * @param index the index of the log entry to act on
      * @param missing the nodes that can no longer report whether they applied that entry. Written as {@code 1,2},
      *     because an endpoint takes no lists.
+     * @param id the transaction to roll back
      */
     @WriteOperation
     public WebEndpointResponse<Map<String, @Nullable Object>> run(
-            @Selector String operation, @Nullable Integer nodeId, @Nullable Long index, @Nullable String missing) {
+            @Selector String operation,
+            @Nullable Integer nodeId,
+            @Nullable Long index,
+            @Nullable String missing,
+            @Nullable UUID id) {
         try {
             return switch (operation) {
                 case "verify" ->
@@ -91,13 +111,32 @@ public final class LightraftEndpoint {
                     index == null
                             ? refusal(400, "name the entry that it is about: {\"index\": 17}")
                             : skipOrAllow(operation, index, missing == null ? List.of() : nodeIds(missing));
-                default -> refusal(404, "there are verify, leader, add, remove, skip and allow");
+                case "rollback" -> rollBack(id);
+                default -> refusal(404, "there are verify, leader, add, remove, skip, allow and rollback");
             };
-        } catch (ReplicaException.Stopped e) {
-            return refusal(503, e.getMessage());
         } catch (ReplicaException e) {
-            return refusal(409, e.getMessage());
+            return refusal(e);
         }
+    }
+
+    private TransactionServer transactions() {
+        ReplicaStatus status = part(Replica.class).status();
+        if (!status.nodeId().equals(status.leaderId())) {
+            throw new ReplicaException.NoLeader(
+                    status.leaderId() == null
+                            ? "no leader is known, so no transaction is open."
+                            : "transactions run on the leader. Send this request to node " + status.leaderId() + ".");
+        }
+        return part(TransactionServer.class);
+    }
+
+    private WebEndpointResponse<Map<String, @Nullable Object>> rollBack(@Nullable UUID id) {
+        if (id == null) {
+            return refusal(400, "the id of the transaction is missing: {\"id\": \"…\"}");
+        }
+        return transactions().rollBack(id) == null
+                ? refusal(404, "transaction " + id + " is not open. It may have ended already.")
+                : new WebEndpointResponse<>(Map.of("done", "rollback", "id", id));
     }
 
     private static List<NodeId> nodeIds(String text) {
@@ -159,6 +198,10 @@ public final class LightraftEndpoint {
                         .map(one -> new NodeHash(one.nodeId().index(), one.hash(), one.equal()))
                         .toList());
         return answer;
+    }
+
+    private static WebEndpointResponse<Map<String, @Nullable Object>> refusal(ReplicaException e) {
+        return refusal(e instanceof ReplicaException.Stopped ? 503 : 409, e.getMessage());
     }
 
     private static WebEndpointResponse<Map<String, @Nullable Object>> refusal(int status, @Nullable String reason) {

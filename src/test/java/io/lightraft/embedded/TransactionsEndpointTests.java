@@ -1,0 +1,74 @@
+package io.lightraft.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLTransactionRollbackException;
+import java.sql.Statement;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests what an application's actuator shows of transactions. */
+class TransactionsEndpointTests {
+
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    @Test
+    void showsTheLockHolderAndRollsItBack(@TempDir Path directory) throws Exception {
+        try (ConfigurableApplicationContext application = new SpringApplicationBuilder(
+                                BackupEndpointTests.Application.class)
+                        .properties(
+                                "spring.config.name=none",
+                                "server.port=0",
+                                "server.address=127.0.0.1",
+                                "management.endpoints.web.exposure.include=lightraft",
+                                "lightraft.directory=" + directory)
+                        .run();
+                Connection connection = application.getBean(DataSource.class).getConnection();
+                Statement statement = connection.createStatement()) {
+            URI endpoint = URI.create("http://127.0.0.1:"
+                    + application.getEnvironment().getProperty("local.server.port") + "/actuator/lightraft/");
+            connection.setAutoCommit(false);
+            statement.execute("CREATE TABLE t(n DEFAULT 5)");
+
+            HttpRequest list =
+                    HttpRequest.newBuilder(endpoint.resolve("transactions")).build();
+            JsonNode holder = new JsonMapper()
+                    .readTree(http.send(list, BodyHandlers.ofString()).body())
+                    .get("holder");
+            assertThat(holder.get("firstStatement").asString()).isEqualTo("CREATE TABLE t(n DEFAULT ?)");
+            MeterRegistry meters = application.getBean(MeterRegistry.class);
+            assertThat(meters.get("lightraft.sql.transactions").gauge().value()).isEqualTo(1);
+
+            assertThat(rollBack(endpoint, "nonsense").statusCode()).isEqualTo(400);
+            assertThat(rollBack(endpoint, holder.get("id").asString()).statusCode())
+                    .isEqualTo(200);
+            assertThatExceptionOfType(SQLTransactionRollbackException.class)
+                    .isThrownBy(connection::commit)
+                    .withMessageContaining("an operator ended it");
+        }
+    }
+
+    private HttpResponse<String> rollBack(URI endpoint, String id) throws Exception {
+        return http.send(
+                HttpRequest.newBuilder(endpoint.resolve("rollback"))
+                        .header("Content-Type", "application/json")
+                        .POST(BodyPublishers.ofString("{\"id\":\"" + id + "\"}"))
+                        .build(),
+                BodyHandlers.ofString());
+    }
+}
