@@ -1,8 +1,10 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.state.SqliteStateMachine;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -101,8 +103,9 @@ final class TransactionConnections {
 
     /** Waits for the lent connections of a closed pool. Returns whether all are back. */
     synchronized boolean awaitClosed(long millis) throws InterruptedException {
-        if (lent > 0) {
-            wait(millis);
+        Deadline deadline = Deadline.in(Duration.ofMillis(millis));
+        while (lent > 0 && !deadline.hasPassed()) {
+            wait(deadline.remaining().toMillis() + 1);
         }
         return lent == 0;
     }
