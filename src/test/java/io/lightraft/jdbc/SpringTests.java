@@ -50,14 +50,14 @@ class SpringTests {
     void theUrlIsTheOnlySetting() {
         assertThat(driver("jdbc:lightraft://db1:4001/")).isEqualTo(Driver.class.getName());
         assertThat(driver("jdbc:lightraft://${place}/")).isEqualTo(Driver.class.getName());
-        SqliteDefaults.PROPERTIES.forEach((name, value) ->
+        SqliteDefaults.of(new StandardEnvironment()).forEach((name, value) ->
                 assertThat(property(name, "jdbc:lightraft://db1:4001/")).isEqualTo(value));
     }
 
     /** Spring Boot runs the script at every start. */
     @Test
     void theDriversOwnScriptRunsAgainAndAgain() {
-        String script = String.valueOf(SqliteDefaults.PROPERTIES.get("spring.integration.jdbc.schema"));
+        String script = String.valueOf(SqliteDefaults.of(new StandardEnvironment()).get("spring.integration.jdbc.schema"));
         Path file = Path.of("src/main/jdbc", script.replaceFirst("^classpath:", ""));
         SingleConnectionDataSource memory = new SingleConnectionDataSource("jdbc:sqlite::memory:", true);
         ResourceDatabasePopulator populator = new ResourceDatabasePopulator(new FileSystemResource(file));
@@ -66,6 +66,15 @@ class SpringTests {
         assertThat(new JdbcTemplate(memory).queryForList("SELECT name FROM sqlite_schema", String.class))
                 .contains("INT_LOCK");
         memory.destroy();
+    }
+
+    @Test
+    void quartzGetsJobStorePropertiesOnlyIfItUsesTheDatabase() {
+        String name = "spring.quartz.properties.org.quartz.jobStore.acquireTriggersWithinLock";
+        String url = "jdbc:lightraft://db1/";
+        assertThat(property(name, Map.of("spring.datasource.url", url))).isNull();
+        assertThat(property(name, Map.of("spring.datasource.url", url, "spring.quartz.job-store-type", "jdbc")))
+                .isEqualTo("true");
     }
 
     @Test

@@ -31,7 +31,7 @@ final class Defaults {
         MutablePropertySources sources = environment.getPropertySources();
         sources.addLast(new MapPropertySource("lightraft-jdbc", drivers));
         if (drivers.containsKey(MAIN + ".driver-class-name")) {
-            sources.addLast(new MapPropertySource("lightraft-sqlite", SqliteDefaults.PROPERTIES));
+            sources.addLast(new MapPropertySource("lightraft-sqlite", SqliteDefaults.of(environment)));
         }
     }
 

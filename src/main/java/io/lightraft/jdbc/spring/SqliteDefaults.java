@@ -1,12 +1,13 @@
 package io.lightraft.jdbc.spring;
 
+import java.util.HashMap;
 import java.util.Map;
+import org.springframework.core.env.PropertyResolver;
 
 /** Spring Boot properties that make other libraries work with SQLite. */
 public final class SqliteDefaults {
 
-    /** The default values, by property name. The application's own settings take precedence. */
-    public static final Map<String, Object> PROPERTIES = Map.of(
+    private static final Map<String, Object> PROPERTIES = Map.of(
             "spring.jooq.sql-dialect", "SQLITE",
             "pagehelper.helper-dialect", "sqlite",
             // Otherwise ddl-auto puts an id without a type after an integer column, and no row gets an id.
@@ -16,12 +17,19 @@ public final class SqliteDefaults {
             // Spring Integration has no script for SQLite, and doesn't start without one, even if its tables are not
             // used.
             "spring.integration.jdbc.schema", "classpath:META-INF/lightraft/spring-integration.sql",
-            // Quartz has no script for SQLite, but Derby's works. Its other lock handlers need SELECT … FOR UPDATE.
-            "spring.quartz.jdbc.platform", "derby",
-            "spring.quartz.properties.org.quartz.jobStore.lockHandler.class",
-                    "org.quartz.impl.jdbcjobstore.UpdateLockRowSemaphore",
-            // Otherwise Quartz reads the next triggers first, and logs an error if others write before it takes one.
-            "spring.quartz.properties.org.quartz.jobStore.acquireTriggersWithinLock", "true");
+            // Quartz has no script for SQLite, but Derby's works.
+            "spring.quartz.jdbc.platform", "derby");
 
     private SqliteDefaults() {}
+
+    /** Returns the default values for an application, by property name. Its own settings take precedence. */
+    public static Map<String, Object> of(PropertyResolver application) {
+        Map<String, Object> defaults = new HashMap<>(PROPERTIES);
+        // Quartz's in-memory store refuses to start with a property that it doesn't know.
+        if ("jdbc".equalsIgnoreCase(application.getProperty("spring.quartz.job-store-type"))) {
+            // Otherwise Quartz reads the next triggers first, and logs an error if others change them meanwhile.
+            defaults.put("spring.quartz.properties.org.quartz.jobStore.acquireTriggersWithinLock", "true");
+        }
+        return defaults;
+    }
 }
