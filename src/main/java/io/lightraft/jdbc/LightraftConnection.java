@@ -31,12 +31,14 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     private final ConnectionUrl url;
     private final DriverSession session;
     private final DateTimes moments;
+    final SequenceTables sequences;
     private int isolation = TRANSACTION_SERIALIZABLE;
     private int savepoints;
 
     private LightraftConnection(ConnectionUrl url) {
         this.url = url;
         this.session = new DriverSession(url);
+        this.sequences = SequenceTables.of(url.cluster().hosts());
         this.moments = new DateTimes(url.zone(), url.writesMillis());
     }
 

@@ -107,6 +107,7 @@ class LightraftStatement extends PlainStatement {
     }
 
     private Outcome execute(BoundStatement statement, Call call) throws SQLException {
+        connection.sequences.lockFor(statement.sql(), connection.session(), call);
         return connection.session().execute(statement, fetchSize > 0 ? fetchSize : USUAL_ROWS, call);
     }
 

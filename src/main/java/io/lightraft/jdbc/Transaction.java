@@ -1,6 +1,7 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.BeginModes.Choice;
+import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.ServerError;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,7 @@ final class Transaction {
 
     private boolean mayHoldLock;
     private boolean ranForUpdate;
+    private @Nullable Runnable endTurn;
     private boolean isSavepoint;
     private String loss = "";
 
@@ -62,9 +64,20 @@ final class Transaction {
         return loss;
     }
 
+    boolean mayHoldLock() {
+        return state == State.OPEN && mayHoldLock;
+    }
+
+    /** Waits for a turn that lasts until the transaction ends, unless it has one. */
+    void awaitTurn(Turns turns, Deadline deadline) {
+        if (endTurn == null) {
+            endTurn = turns.await(deadline);
+        }
+    }
+
     /** Whether the transaction may hold the write lock, and is allowed to release it to resolve a deadlock. */
     boolean mayReleaseLock() {
-        return state == State.OPEN && mayHoldLock && !keepsLock;
+        return mayHoldLock() && !keepsLock;
     }
 
     /** Whether a transaction of this kind has deadlocked before. */
@@ -138,6 +151,10 @@ final class Transaction {
         if (choice != null) {
             choice.finish();
         }
+        if (endTurn != null) {
+            endTurn.run();
+        }
+        endTurn = null;
     }
 
     /** Reports that a statement or the COMMIT failed with SQLITE_BUSY. */

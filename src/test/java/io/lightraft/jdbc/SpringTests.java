@@ -8,8 +8,13 @@ import io.lightraft.jdbc.spring.BootDefaults;
 import io.lightraft.jdbc.spring.DialectProvider;
 import io.lightraft.jdbc.spring.SqliteDefaults;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +30,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.jdbc.support.incrementer.SqliteMaxValueIncrementer;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests the driver with Spring. */
@@ -93,6 +99,32 @@ class SpringTests {
         assertThat(driver("jdbc:postgresql://db1/shop")).isNull();
         assertThat(driver("${missing}")).isNull();
         assertThat(driver("${spring.datasource.url}")).as("a circle").isNull();
+    }
+
+    /** Spring Batch draws its ids like this, and then writes inside a Java lock. */
+    @Test
+    void concurrentTransactionsDrawIdsFromASequenceTableWithoutConflicts(@TempDir Path directory) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(4);
+        try (OneNode node = new OneNode(directory)) {
+            new Driver(); // loading the class registers the driver
+            DriverManagerDataSource source = new DriverManagerDataSource(node.url + "?begin=concurrent");
+            JdbcTemplate db = new JdbcTemplate(source);
+            db.execute("CREATE TABLE seq(id INTEGER PRIMARY KEY AUTOINCREMENT); CREATE TABLE job(id UNIQUE)");
+            SqliteMaxValueIncrementer ids = new SqliteMaxValueIncrementer(source, "seq", "id");
+            TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(source));
+            Callable<Integer> launch = () -> transaction.execute(status -> {
+                long id = ids.nextLongValue();
+                synchronized (db) {
+                    return db.update("INSERT INTO job VALUES(?)", id);
+                }
+            });
+
+            for (Future<Integer> inserted : threads.invokeAll(Collections.nCopies(40, launch))) {
+                assertThat(inserted.get()).isOne();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
     }
 
     @Test
