@@ -39,6 +39,9 @@ public record InsertText(
 
     private static final class Parser {
 
+        /** No expression ends with one of these. SQLite's error names the next token, so that must not change. */
+        private static final String OPERATORS = "+-*/%|&~<>=";
+
         private final String sql;
         private final SqlLexer lexer;
         private final List<Value> values = new ArrayList<>();
@@ -96,10 +99,13 @@ public record InsertText(
             }
             do {
                 int start = token.start();
+                if (token.isWord("DISTINCT") || token.isWord("ALL") || token.isOther('*')) {
+                    return false; // not an expression, but it would pass as the argument of a function
+                }
                 for (int depth = 0; !atEnd() && (depth > 0 || !token.isOther(',') && !token.isOther(')')); next()) {
                     depth += token.isOther('(') ? 1 : token.isOther(')') ? -1 : 0;
                 }
-                if (start >= previousEnd) {
+                if (start >= previousEnd || OPERATORS.indexOf(sql.charAt(previousEnd - 1)) >= 0) {
                     return false;
                 }
                 values.add(new Value(start, previousEnd, parameters));
