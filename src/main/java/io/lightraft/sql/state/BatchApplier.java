@@ -136,16 +136,21 @@ final class BatchApplier {
         Command command = work.command();
         if (command instanceof Command.HashContent) {
             hashes.hashContent();
-        } else if (command instanceof Command.ChangeSettings
+            return;
+        }
+        boolean changedCluster = command instanceof Command.ChangeSettings
                 || command instanceof Command.Register
-                || command instanceof Command.RaiseRules
+                || command instanceof Command.RaiseRules;
+        boolean changedSchema = database.executor().hasChangedSchema();
+        if (changedCluster
                 || database.writer().needsReopen()
                 || database.writer().number("SELECT count(*) FROM sqlite_temp_schema") > 1) { // one is Lightraft's
             database.reopen();
-            gate.nextGeneration();
-        } else if (database.executor().hasChangedSchema()) {
+        } else if (changedSchema || database.executor().hasChangedSetting()) {
             database.readSchemaAnew();
-            gate.nextGeneration();
+        }
+        if (changedCluster || changedSchema) {
+            gate.nextGeneration(); // every concurrent transaction that has written conflicts
         }
     }
 

@@ -50,6 +50,7 @@ public final class CommandExecutor implements AutoCloseable {
     private final TableRebuild rebuild;
     private final Rules rules;
     private boolean changedSchema;
+    private boolean ranSetting;
     /** Whether the command has switched foreign keys off, which SQLite itself ignores within a transaction. */
     private boolean keysOff;
     /** The statements known to roll back the whole transaction, as passed to {@link #execute}. */
@@ -126,6 +127,7 @@ public final class CommandExecutor implements AutoCloseable {
         long startRowid = sessionRowid != null ? sessionRowid : from.lastInsertRowid();
         runner.begin(writer.limits().steps());
         changedSchema = false;
+        ranSetting = false;
         keysOff = false;
         if (sessionRowid != null) {
             counts.begin(startRowid, command.session().changes(), 0);
@@ -164,6 +166,7 @@ public final class CommandExecutor implements AutoCloseable {
         lost = Map.of();
         runner.begin(StepBudget.UNLIMITED);
         changedSchema = false;
+        ranSetting = false;
         keysOff = false;
         counts.begin(rowid != null ? rowid : previousRowid, session.changes(), 0);
     }
@@ -219,6 +222,11 @@ public final class CommandExecutor implements AutoCloseable {
         return changedSchema;
     }
 
+    /** Whether the command has changed a setting of this connection. That doesn't concern other connections. */
+    boolean hasChangedSetting() {
+        return ranSetting;
+    }
+
     private StatementResult runInOwnSavepoint(Statement statement, SqlHead head, Moment moment, int number)
             throws TransactionLost, SQLException {
         long rowidBefore = counts.rowid();
@@ -267,7 +275,10 @@ public final class CommandExecutor implements AutoCloseable {
 
     private StatementResult attempt(Statement statement, SqlHead head, Moment moment, int number)
             throws TransactionLost, SQLException {
-        changedSchema |= head.changesSchema() || head.verb().equals("PRAGMA");
+        boolean isPragma = head.verb().equals("PRAGMA");
+        boolean isSetting = isPragma && SqlText.parse(statement.sql()).setting() != null;
+        ranSetting |= isSetting;
+        changedSchema |= head.changesSchema() || isPragma && !isSetting;
         counts.keepChanges();
         StatementResult.Failed refusal = refused.refusal(statement);
         if (refusal != null) {
