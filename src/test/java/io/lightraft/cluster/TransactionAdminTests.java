@@ -197,7 +197,10 @@ class TransactionAdminTests {
         try (NcClient client = begin("IMMEDIATE", "SELECT 1")) {
             client.type("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n");
 
-            end(awaitReport(now -> now.open().get(0).state() == State.RUNNING).open().get(0).id());
+            end(awaitReport(now -> now.open().get(0).state() == State.RUNNING)
+                    .open()
+                    .get(0)
+                    .id());
 
             assertThat(client.answer()).contains(ENDED);
         }
@@ -259,7 +262,10 @@ class TransactionAdminTests {
             new OpenApiDocument(http.get("/openapi.yaml").text())
                     .operations("/admin/transactions")
                     .get(0)
-                    .assertTells(200, "application/json", http.get("/admin/transactions").text());
+                    .assertTells(
+                            200,
+                            "application/json",
+                            http.get("/admin/transactions").text());
             holder.ask("ROLLBACK");
         }
     }

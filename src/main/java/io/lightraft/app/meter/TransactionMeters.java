@@ -35,10 +35,16 @@ public record TransactionMeters(TransactionServer transactions) implements Meter
                         Tags.empty(),
                         "Time that statements of transactions waited for the write lock",
                         stats.lockWaits());
-        FunctionCounter.builder("lightraft.sql.commit.groups", stats, now -> now.groups().count())
+        FunctionCounter.builder(
+                        "lightraft.sql.commit.groups",
+                        stats,
+                        now -> now.groups().count())
                 .description("Groups in which concurrent transactions were committed")
                 .register(registry);
-        FunctionCounter.builder("lightraft.sql.commit.group.members", stats, now -> now.groups().transactions())
+        FunctionCounter.builder(
+                        "lightraft.sql.commit.group.members",
+                        stats,
+                        now -> now.groups().transactions())
                 .description("Concurrent transactions that were committed in groups")
                 .register(registry);
         FunctionCounter.builder("lightraft.sql.conflicts", stats.conflicts(), ConflictCounts::total)

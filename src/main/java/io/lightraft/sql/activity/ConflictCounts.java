@@ -27,7 +27,7 @@ public final class ConflictCounts {
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
     private long total;
 
-    /** @param sql empty if no single statement caused the conflict */
+    /** Counts a conflict. The SQL is empty if no single statement caused it. */
     public void add(String sql, String cause, long nowMillis) {
         Key key = new Key(StatementShape.of(sql).sql(), cause);
         String id = HexFormat.of().toHexDigits((key.sql + cause).hashCode());

@@ -57,7 +57,7 @@ public record TransactionReport(
             long idleMillis,
             @Nullable Long lockMillis) {}
 
-    /** @param longestMillis the longest wait of the last minute or two */
+    /** The waits for the write lock. The longest is that of the last minute or two. */
     public record LockWaits(long count, long totalMillis, long longestMillis) {
 
         public static LockWaits of(DurationStats waits) {
@@ -65,7 +65,7 @@ public record TransactionReport(
         }
     }
 
-    /** @param statements those that conflicted most recently, most frequent first */
+    /** The number of conflicts, and the statements that conflicted most recently, most frequent first. */
     public record Conflicts(long count, List<StatementConflicts> statements) {}
 
     /**
