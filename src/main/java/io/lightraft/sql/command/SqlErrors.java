@@ -32,6 +32,7 @@ public final class SqlErrors {
     public static final int NO_MEMORY = 7;
     public static final int READONLY = 8;
     public static final int INTERRUPT = 9;
+    public static final int IO_ERROR = 10;
     public static final int CORRUPT = 11;
     public static final int FULL = 13;
     static final int IOERR_SHMSIZE = 4874;

@@ -40,6 +40,9 @@ public final class CommandExecutor implements AutoCloseable {
     private static final String RELEASE = "RELEASE _lightraft_entry";
     static final Set<String> OF_SAVEPOINTS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
 
+    /** After these errors SQLite may have rolled back, even for a read. The next write would then commit by itself. */
+    private static final Set<Integer> END_TRANSACTION = Set.of(SqlErrors.NO_MEMORY, SqlErrors.IO_ERROR, SqlErrors.FULL);
+
     static final StatementResult.Failed SEQUENCE_EXHAUSTED =
             new StatementResult.Failed(SqlErrors.ERROR, "an AUTOINCREMENT key has no number left");
 
@@ -177,8 +180,12 @@ public final class CommandExecutor implements AutoCloseable {
     }
 
     /** Runs a read-only statement, after {@link #start}. */
-    public StatementResult read(RecordedStatement recorded) throws SQLException {
-        return runner.read(recorded);
+    public StatementResult read(RecordedStatement recorded) throws TransactionLost, SQLException {
+        StatementResult result = runner.read(recorded);
+        if (result instanceof StatementResult.Failed failed && END_TRANSACTION.contains(failed.code() & 0xFF)) {
+            throw new TransactionLost(0, failed);
+        }
+        return result;
     }
 
     /** Runs a statement that is being recorded, after {@link #start}. */

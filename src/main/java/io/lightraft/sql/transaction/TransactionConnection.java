@@ -128,7 +128,7 @@ final class TransactionConnection {
     }
 
     /** Runs a read, which sees the transaction's snapshot and its own writes. */
-    StatementResult read(RecordedStatement recorded) throws SQLException {
+    StatementResult read(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
         return executor.read(recorded);
     }
 
