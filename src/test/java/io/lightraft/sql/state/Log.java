@@ -95,6 +95,11 @@ public final class Log {
      * and are rolled back.
      */
     static Command recorded(SqliteStateMachine node, Command.Write command, Random random) throws SQLException {
+        return recorded(node, command, random, 1_700_000_000_000L);
+    }
+
+    static Command recorded(SqliteStateMachine node, Command.Write command, Random random, long clockMillis)
+            throws SQLException {
         SessionValues session = new SessionValues(0L, 0, command.session().settings());
         List<RecordedStatement> statements = new ArrayList<>();
         long digest = 0;
@@ -106,7 +111,7 @@ public final class Log {
             executor.start(session, 0);
             for (Statement statement : command.statements()) {
                 RecordedStatement recorded =
-                        new RecordedStatement(statement, new Moment(1_700_000_000_000L, random.nextLong()));
+                        new RecordedStatement(statement, new Moment(clockMillis, random.nextLong()));
                 digest = RunningHash.fold(digest, statements.size(), List.of(executor.step(recorded)));
                 statements.add(recorded);
             }

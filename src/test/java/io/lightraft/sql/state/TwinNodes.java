@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -55,6 +56,10 @@ final class TwinNodes implements AutoCloseable {
     /** Applies statements as an interactive transaction, and compares the nodes. */
     List<StatementResult> runAsTransaction(String... statements) throws Exception {
         return run(Log.recorded(steady, Log.command(false, statements), new Random(1)));
+    }
+
+    List<StatementResult> runAsTransaction(Command.Write command, Instant clock) throws Exception {
+        return run(Log.recorded(steady, command, new Random(1), clock.toEpochMilli()));
     }
 
     private List<StatementResult> run(CommittedEntry entry) throws Exception {
