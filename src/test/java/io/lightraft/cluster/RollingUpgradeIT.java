@@ -13,7 +13,12 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,14 +166,19 @@ class RollingUpgradeIT {
         }
     }
 
-    private int rulesInForce(int node) throws IOException {
-        return Integer.parseInt(cluster.http(node)
-                .rows("SELECT format_version FROM _lightraft_state")
-                .get(0));
+    private int rulesInForce(int node) throws SQLException {
+        try (Connection file = DriverManager.getConnection("jdbc:sqlite:" + cluster.files.database(node));
+                Statement statement = file.createStatement();
+                ResultSet state = statement.executeQuery("SELECT format_version FROM _lightraft_state")) {
+            state.next();
+            return state.getInt(1);
+        }
     }
 
     private void awaitNewestRules() {
-        await().atMost(LocalCluster.TIMEOUT).until(() -> rulesInForce(0) == Rules.NEWEST.version());
+        await().atMost(LocalCluster.TIMEOUT)
+                .untilAsserted(() -> assertThat(List.of(rulesInForce(0), rulesInForce(1), rulesInForce(2)))
+                        .containsOnly(Rules.NEWEST.version()));
         ledger.awaitMore(4 * TRANSFERS_PER_STEP);
     }
 

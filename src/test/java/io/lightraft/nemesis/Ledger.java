@@ -24,8 +24,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Ledger {
 
-    /** Few enough for conflicts, and enough for most transfers to commit side by side. */
-    private static final int ACCOUNTS = 100;
+    /** Few enough for some conflicts. With many more conflicts the driver would take the write lock instead. */
+    private static final int ACCOUNTS = 400;
 
     private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
@@ -46,9 +46,7 @@ public final class Ledger {
 
     record Transfer(long number, int source, int target, int amount) {
 
-        String readSource() {
-            return "SELECT balance FROM account WHERE id = " + source;
-        }
+        static final String BALANCE_OF = "SELECT balance FROM account WHERE id = ";
 
         /** Writes a value that the client computed, so that a stale read loses money. */
         String debit(String balance) {
@@ -69,9 +67,12 @@ public final class Ledger {
      * What a client was told about a transfer.
      *
      * @param key the generated key of its ledger entry, or 0 if the client did not learn it
+     * @param answer the last answer, for messages
      */
-    record Receipt(Fate fate, long key) {
-        static final Receipt REFUSED = new Receipt(Fate.REFUSED, 0);
+    record Receipt(Fate fate, long key, String answer) {
+        static Receipt refused(String answer) {
+            return new Receipt(Fate.REFUSED, 0, answer);
+        }
     }
 
     /** One way to make a transfer. It throws if it gets an answer that no fault explains. */
@@ -85,6 +86,7 @@ public final class Ledger {
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
     private final Map<String, AtomicLong> committed = new ConcurrentHashMap<>();
+    private final Map<String, Receipt> latest = new ConcurrentHashMap<>();
     private final List<Thread> threads = new ArrayList<>();
     private final List<Throwable> surprises = new CopyOnWriteArrayList<>();
     private volatile boolean stopping;
@@ -111,6 +113,7 @@ public final class Ledger {
                 Transfer transfer = new Transfer(numbers.incrementAndGet(), source, target, random.nextInt(1, 1_000));
                 Receipt receipt = teller.make(transfer);
                 attempts.put(transfer.number(), new Attempt(name, transfer, receipt));
+                latest.put(name, receipt);
                 boolean done = receipt.fate() == Fate.DONE;
                 committed.get(name).addAndGet(done ? 1 : 0);
                 LockSupport.parkNanos(done ? pauseNanos : PAUSE_AFTER_FAILURE_NANOS);
@@ -132,13 +135,12 @@ public final class Ledger {
     public void awaitMore(int transfers) {
         Map<String, Long> goals = new HashMap<>();
         committed.forEach((name, count) -> goals.put(name, count.get() + transfers));
-        goals.forEach((name, goal) -> await(name + " commits transfers")
-                .atMost(TIMEOUT)
+        goals.forEach((name, goal) -> await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
-                .until(() -> {
-                    assertThat(surprises).isEmpty();
-                    return committed.get(name).get() >= goal;
-                }));
+                .failFast(() -> assertThat(surprises).isEmpty())
+                .untilAsserted(() -> assertThat(committed.get(name))
+                        .as("commits of %s, whose latest is %s", name, latest.get(name))
+                        .hasValueGreaterThanOrEqualTo(goal)));
     }
 
     /** Stops the clients, and waits until each has its last answer. */

@@ -6,6 +6,7 @@ import io.lightraft.nemesis.Ledger.Transfer;
 import io.lightraft.nemesis.Sql.Fate;
 import io.lightraft.nemesis.Sql.Reply;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -30,7 +31,7 @@ public final class Tellers {
             try {
                 connection = pool.getConnection();
             } catch (SQLException noNode) {
-                return Receipt.REFUSED;
+                return Receipt.refused(noNode.toString());
             }
             try {
                 return transfer(connection, transfer, lockClause);
@@ -42,23 +43,26 @@ public final class Tellers {
 
     private static Receipt transfer(Connection connection, Transfer transfer, String lockClause) throws SQLException {
         long key = 0;
-        try (Statement statement = connection.createStatement()) {
+        // The driver recognizes a kind of transaction by its first statement, so that one has a parameter.
+        try (PreparedStatement read = connection.prepareStatement(Transfer.BALANCE_OF + "? " + lockClause);
+                Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
-            long balance = number(statement.executeQuery(transfer.readSource() + " " + lockClause));
+            read.setInt(1, transfer.source());
+            long balance = number(read.executeQuery());
             statement.executeUpdate(transfer.debit(String.valueOf(balance)));
             statement.executeUpdate(transfer.book(), Statement.RETURN_GENERATED_KEYS);
             long generated = number(statement.getGeneratedKeys());
             statement.executeUpdate(transfer.credit());
             key = generated;
             connection.commit();
-            return new Receipt(Fate.DONE, key);
+            return new Receipt(Fate.DONE, key, "");
         } catch (SQLException e) {
             Fate fate = JdbcSql.fate(e);
             // Only COMMIT can have an unknown outcome.
             if (fate == Fate.FAILED || (fate == Fate.UNKNOWN && key == 0)) {
                 throw e;
             }
-            return new Receipt(fate, key);
+            return new Receipt(fate, key, e.toString());
         }
     }
 
@@ -81,15 +85,16 @@ public final class Tellers {
     static Teller nc(Sql node) {
         return transfer -> {
             try (Transaction transaction = node.transaction()) {
-                Reply read = run(transaction, "BEGIN CONCURRENT", transfer.readSource());
+                Reply read = run(transaction, "BEGIN CONCURRENT", Transfer.BALANCE_OF + transfer.source());
                 if (read.fate() != Fate.DONE) {
-                    return Receipt.REFUSED;
+                    return Receipt.refused(read.text());
                 }
                 Reply key = run(transaction, transfer.debit(cell(read)), transfer.book(), transfer.credit(), LAST_KEY);
                 if (key.fate() != Fate.DONE) {
-                    return Receipt.REFUSED;
+                    return Receipt.refused(key.text());
                 }
-                return new Receipt(transaction.commit().fate(), Long.parseLong(cell(key)));
+                Reply commit = transaction.commit();
+                return new Receipt(commit.fate(), Long.parseLong(cell(key)), commit.text());
             }
         };
     }
@@ -114,9 +119,9 @@ public final class Tellers {
                     LAST_KEY,
                     "COMMIT"));
             return switch (reply.fate()) {
-                case DONE -> new Receipt(Fate.DONE, Long.parseLong(cell(reply)));
-                case UNKNOWN -> new Receipt(Fate.UNKNOWN, 0);
-                case FAILED, REFUSED -> Receipt.REFUSED;
+                case DONE -> new Receipt(Fate.DONE, Long.parseLong(cell(reply)), "");
+                case UNKNOWN -> new Receipt(Fate.UNKNOWN, 0, reply.text());
+                case FAILED, REFUSED -> Receipt.refused(reply.text());
             };
         };
     }
