@@ -3,6 +3,7 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.BeginModes.Choice;
 import io.lightraft.jdbc.Sender.Risk;
 import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses how a connection's transactions begin, and sends their BEGIN. */
 final class TransactionStarter {
+
+    private static final long ROLLBACK_TIMEOUT_MILLIS = 1_000;
 
     /** The mode that {@link Property#BEGIN} prescribes, or null if {@link BeginModes} chooses it. */
     private final @Nullable BeginMode fixed;
@@ -79,6 +82,7 @@ final class TransactionStarter {
                 // The steps after a failed BEGIN didn't run.
             }
             if (error != null) {
+                rollBackFailedBegin();
                 throw Errors.of(error);
             }
             return reply;
@@ -88,6 +92,19 @@ final class TransactionStarter {
             if (choice != null && !transaction.isOpen()) {
                 choice.finish();
             }
+        }
+    }
+
+    /** After a failed BEGIN the node refuses all statements until ROLLBACK, but the program has no transaction to end. */
+    private void rollBackFailedBegin() {
+        try {
+            Call call = new Call(Deadline.in(ROLLBACK_TIMEOUT_MILLIS));
+            ReplyReader reply = sender.send(List.of(new Step(When.ALWAYS, "ROLLBACK")), Risk.IN_TRANSACTION, call);
+            while (reply.nextStep()) {
+                // An error means that there was nothing to roll back.
+            }
+        } catch (SQLException | IOException e) {
+            sender.stream().close();
         }
     }
 }
