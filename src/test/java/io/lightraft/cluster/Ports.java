@@ -12,6 +12,7 @@ public final class Ports {
 
     private static final int LOWEST = 10_000;
     private static final int MAX_PORT = 32_000;
+    private static final int BLOCKED_BY_BROWSERS = 10_080;
 
     /** How many ports each test process has. Processes run in parallel, and must not take a stopped node's port. */
     private static final int RANGE = 2_000;
@@ -25,7 +26,7 @@ public final class Ports {
         List<Integer> ports = new ArrayList<>();
         while (ports.size() < count) {
             int port = ThreadLocalRandom.current().nextInt(FIRST, FIRST + RANGE);
-            if (!ports.contains(port) && isFree(port)) {
+            if (port != BLOCKED_BY_BROWSERS && !ports.contains(port) && isFree(port)) {
                 ports.add(port);
             }
         }
