@@ -302,6 +302,7 @@ const PAGES = [
   { name: 'cluster', title: 'Cluster', role: 'metrics' },
   { name: 'sql', title: 'SQL', role: 'read' },
   { name: 'tables', title: 'Tables', role: 'read' },
+  { name: 'transactions', title: 'Transactions', role: 'read' },
   { name: 'slow', title: 'Slow statements', short: 'Slow', role: 'read' }
 ]
 const shown = {}

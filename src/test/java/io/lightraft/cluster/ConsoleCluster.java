@@ -18,7 +18,8 @@ abstract class ConsoleCluster {
 
     @BeforeAll
     static void start() {
-        cluster = new LocalCluster(new ClusterFiles(directory, 5_000, "slowStatementMs = 50\n"));
+        cluster = new LocalCluster(
+                new ClusterFiles(directory, 5_000, "slowStatementMs = 50\ntransactionIdleContendedMs = 60000\n"));
         browser = Browser.open(cluster.files.http(0));
         cluster.startAll();
         cluster.awaitLeader();

@@ -37,6 +37,7 @@ public final class ConsolePages {
             "sql.js",
             "tables.js",
             "slow.js",
+            "transactions.js",
             "error.js",
             "grid.js",
             "plan.js",
