@@ -12,7 +12,9 @@ final class StarterDefaults implements EnvironmentPostProcessor {
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         if (!OtherDatabase.isNamedIn(environment)) {
-            environment.getPropertySources().addLast(new MapPropertySource("lightraft", SqliteDefaults.of(environment)));
+            environment
+                    .getPropertySources()
+                    .addLast(new MapPropertySource("lightraft", SqliteDefaults.of(environment)));
         }
     }
 }

@@ -56,14 +56,16 @@ class SpringTests {
     void theUrlIsTheOnlySetting() {
         assertThat(driver("jdbc:lightraft://db1:4001/")).isEqualTo(Driver.class.getName());
         assertThat(driver("jdbc:lightraft://${place}/")).isEqualTo(Driver.class.getName());
-        SqliteDefaults.of(new StandardEnvironment()).forEach((name, value) ->
-                assertThat(property(name, "jdbc:lightraft://db1:4001/")).isEqualTo(value));
+        SqliteDefaults.of(new StandardEnvironment())
+                .forEach((name, value) ->
+                        assertThat(property(name, "jdbc:lightraft://db1:4001/")).isEqualTo(value));
     }
 
     /** Spring Boot runs the script at every start. */
     @Test
     void theDriversOwnScriptRunsAgainAndAgain() {
-        String script = String.valueOf(SqliteDefaults.of(new StandardEnvironment()).get("spring.integration.jdbc.schema"));
+        String script =
+                String.valueOf(SqliteDefaults.of(new StandardEnvironment()).get("spring.integration.jdbc.schema"));
         Path file = Path.of("src/main/jdbc", script.replaceFirst("^classpath:", ""));
         SingleConnectionDataSource memory = new SingleConnectionDataSource("jdbc:sqlite::memory:", true);
         ResourceDatabasePopulator populator = new ResourceDatabasePopulator(new FileSystemResource(file));
