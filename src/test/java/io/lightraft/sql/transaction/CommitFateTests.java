@@ -33,6 +33,7 @@ class CommitFateTests {
     Path directory;
 
     private int rows;
+    private boolean concurrent;
 
     /** The key by which a COMMIT can be looked up. */
     private enum Key {
@@ -56,6 +57,13 @@ class CommitFateTests {
         takeAllWays(7, 2);
     }
 
+    /** Its COMMIT may also wait in vain for the write lock. */
+    @Test
+    void alsoForAConcurrentTransaction() {
+        concurrent = true;
+        takeAllWays(7, Boolean.getBoolean("thorough") ? 3 : 2);
+    }
+
     @Test
     @Tag("thorough")
     void alsoWhenThreeThingsGoWrong() {
@@ -68,7 +76,7 @@ class CommitFateTests {
         for (int seconds : new int[] {2, 40, 90}) {
             try (CommitWorld world = new CommitWorld(directory.resolve(seconds + "s"))) {
                 Deadline deadline = new Deadline(world.nanoTime() + timeout.toNanos());
-                world.begin(new Branches(0, 0), deadline);
+                world.begin(new Branches(0, 0), deadline, false);
                 ClientTransaction transaction = new ClientTransaction(world, SessionValues.NONE, () -> "");
                 transaction.run(List.of(Statement.of("INSERT INTO t VALUES(1)")), true, deadline, timeout);
                 world.commitsFrom(Duration.ofSeconds(seconds));
@@ -98,7 +106,10 @@ class CommitFateTests {
         int row = ++rows;
         ClientTransaction transaction = new ClientTransaction(world, SessionValues.NONE, () -> "");
         Deadline deadline = new Deadline(world.nanoTime() + TIMEOUT.toNanos());
-        world.begin(branches, deadline);
+        world.begin(branches, deadline, concurrent);
+        if (concurrent) {
+            transaction.becomeConcurrent(deadline, TIMEOUT);
+        }
         assertThat(transaction
                         .run(List.of(Statement.of("INSERT INTO t VALUES(" + row + ")")), true, deadline, TIMEOUT)
                         .status())

@@ -63,6 +63,7 @@ final class CommitWorld
 
     private Branches branches = new Branches(0, 0);
     private Deadline deadline = new Deadline(0);
+    private boolean concurrent;
     private boolean forks;
     private boolean cutOff;
     private NodeId leader = HOST;
@@ -70,6 +71,10 @@ final class CommitWorld
     private long nanos;
     private long majorityFromNanos = Long.MAX_VALUE;
     private Lock lock = new Lock(0);
+    private boolean grantedForGroup;
+
+    /** A request for the lock that has to wait for other writers until the run is over. */
+    private @Nullable CompletableFuture<WriteLock<List<StatementResult>>> lockRequest;
 
     CommitWorld(Path directory) {
         cluster = SqliteStateMachine.open(directory.resolve("cluster.sqlite"), ClusterLimits.DEFAULT);
@@ -81,7 +86,9 @@ final class CommitWorld
     }
 
     /** Starts a new run. No fault happens until a COMMIT is requested. */
-    void begin(Branches newBranches, Deadline newDeadline) {
+    void begin(Branches newBranches, Deadline newDeadline, boolean isConcurrent) {
+        concurrent = isConcurrent;
+        grantedForGroup = false;
         deadline = newDeadline;
         branches = newBranches;
         forks = false;
@@ -100,6 +107,9 @@ final class CommitWorld
         forks = false;
         late.forEach(request -> server.handle(NodeId.of(1), request));
         late.clear();
+        if (grantLock()) {
+            lock.ended.join();
+        }
         commitPending();
         nanos += LEADER_FORGETS_NANOS; // the leader forgets abandoned transactions too
         server.endOverdue();
@@ -288,6 +298,9 @@ final class CommitWorld
 
     @Override
     public <T> T await(CompletableFuture<T> future, long patience) throws TimeoutException {
+        if (grantedForGroup) {
+            awaitGroup(future);
+        }
         if (future.isDone()) {
             return future.join();
         }
@@ -313,8 +326,36 @@ final class CommitWorld
 
     @Override
     public CompletableFuture<WriteLock<List<StatementResult>>> lockWrites(Duration timeout) {
+        CompletableFuture<WriteLock<List<StatementResult>>> request = new CompletableFuture<>();
+        lockRequest = request;
+        if (choose(2) == 0) {
+            grantLock();
+        }
+        return request;
+    }
+
+    /** Returns false if nobody was waiting for the lock. */
+    private boolean grantLock() {
+        CompletableFuture<WriteLock<List<StatementResult>>> request = lockRequest;
+        if (request == null) {
+            return false;
+        }
+        lockRequest = null;
         lock = new Lock(term);
-        return CompletableFuture.completedFuture(lock);
+        grantedForGroup = concurrent;
+        return request.complete(lock);
+    }
+
+    /** A group is checked on another thread. Waits for that, so that the run stays a sequence of steps. */
+    private void awaitGroup(CompletableFuture<?> answer) {
+        grantedForGroup = false;
+        lock.ended.join();
+        if (choose(2) == 0) {
+            commitPending();
+        }
+        if (pending.isEmpty()) {
+            answer.join();
+        }
     }
 
     @Override
@@ -327,7 +368,7 @@ final class CommitWorld
     private final class Lock implements WriteLock<List<StatementResult>> {
 
         private final long ofTerm;
-        private boolean over;
+        private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
         Lock(long ofTerm) {
             this.ofTerm = ofTerm;
@@ -343,7 +384,9 @@ final class CommitWorld
             if (isOver()) {
                 return CompletableFuture.failedFuture(new ReplicaException.NoLeader("it had lost the right to write"));
             }
-            over |= last;
+            if (last) {
+                release();
+            }
             Pending entry = new Pending(command, new CompletableFuture<>());
             pending.add(entry);
             if (majorityFromNanos == Long.MAX_VALUE && choose(2) == 0) {
@@ -354,7 +397,10 @@ final class CommitWorld
 
         @Override
         public List<CompletableFuture<List<StatementResult>>> appendAll(List<LongFunction<byte[]>> commands) {
-            throw new AssertionError("only transactions that hold the lock commit here");
+            Pending entry = new Pending(commands.get(0).apply(log.size()), new CompletableFuture<>());
+            pending.add(entry);
+            release();
+            return List.of(entry.result);
         }
 
         @Override
@@ -364,12 +410,12 @@ final class CommitWorld
 
         @Override
         public boolean isOver() {
-            return over || term != ofTerm;
+            return ended.isDone() || term != ofTerm;
         }
 
         @Override
         public void release() {
-            over = true;
+            ended.complete(null);
         }
     }
 
