@@ -37,7 +37,7 @@ public final class MutantLoader extends ClassLoader {
         this.changed = changed;
     }
 
-    static MutantLoader of(String source, String original, String replacement) {
+    public static MutantLoader of(String source, String original, String replacement) {
         try {
             return new MutantLoader(compile(source, plant(source, original, replacement)));
         } catch (IOException e) {
@@ -64,7 +64,7 @@ public final class MutantLoader extends ClassLoader {
      * @param source the file, below the project's main sources
      * @param original the text to replace; must occur in the file exactly once
      */
-    static String plant(String source, String original, String replacement) {
+    public static String plant(String source, String original, String replacement) {
         try {
             String text = Files.readString(
                     Path.of("src", "main", "java", "io", "lightraft").resolve(source));

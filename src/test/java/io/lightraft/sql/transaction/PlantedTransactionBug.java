@@ -1,0 +1,117 @@
+package io.lightraft.sql.transaction;
+
+/** A rule of concurrent transactions, broken at one place in a source file, and the test that must notice. */
+enum PlantedTransactionBug {
+    ANSWERS_ARE_NOT_COMPARED(
+            "transaction/Transcript.java",
+            "? null : Conflict.ofAnswer(step.sql)",
+            "? null : null",
+            "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
+    READS_ARE_NOT_REPEATED(
+            "transaction/Transcript.java",
+            "conflict = replay(connection, step);",
+            "conflict = step.position < 0 ? null : replay(connection, step);",
+            "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
+    ANSWERS_ARE_COMPARED_BY_THE_RUNNING_HASH(
+            "transaction/Transcript.java",
+            "Objects.requireNonNull(ResultCodec.encode(List.of(result), Integer.MAX_VALUE))",
+            "Long.toString(RunningHash.fold(0, 0, List.of(result))).getBytes()",
+            "transaction.ResumeTests#valuesOfDifferentTypesAreDifferentAnswers"),
+    READS_GO_INTO_THE_LOG(
+            "transaction/RequestRunner.java",
+            "transcript.read(connection, statement)",
+            "transcript.write(connection, statement, text.head(), false)",
+            "transaction.ResumeTests#readsStayOutOfTheLog"),
+    A_NEW_GENERATION_IS_NO_CONFLICT(
+            "transaction/Transcript.java",
+            "return Conflict.SCHEMA;",
+            "return null;",
+            "transaction.ResumeTests#aNewSchemaOrNewStatisticsAreAConflict"),
+    A_CHECK_IS_SKIPPED_BEHIND_ANOTHER_MEMBER(
+            "transaction/GroupCheck.java",
+            "passed.isEmpty() && isLast && ",
+            "isLast && ",
+            "transaction.AnomalyTests#noWriteSkewWithinAGroup"),
+    A_PARKED_TRANSACTION_OUTLIVES_ITS_TERM(
+            "transaction/GroupCheck.java",
+            "member.live().term() != term",
+            "false",
+            "transaction.ResumeTests#aTransactionEndsWithTheTermOfItsFirstWriteAlthoughTheSameNodeLeadsAgain"),
+    A_STALE_SNAPSHOT_IS_REFUSED(
+            "transaction/LiveTransaction.java",
+            "? null : moveToPresent(known)",
+            "? null : own != null ? Conflict.SCHEMA : moveToPresent(known)",
+            "transaction.ResumeTests#aStaleSnapshotIsCheckedInsteadOfRefused"),
+    A_STALE_SNAPSHOT_IS_NOT_CHECKED(
+            "transaction/LiveTransaction.java",
+            "known.replay(fresh, -1)",
+            "term == 0 ? null : known.replay(fresh, -1)",
+            "transaction.AnomalyTests#noLostUpdate"),
+    FOR_UPDATE_TAKES_NO_LOCK(
+            "transaction/RequestRunner.java",
+            "locking != Locking.AS_NEEDED",
+            "false",
+            "transaction.ResumeTests#forUpdateTakesTheWriteLock"),
+    AN_OUTER_TRANSACTION_KEEPS_THE_LOCK(
+            "transaction/RequestRunner.java",
+            "live.park(0);",
+            "",
+            "transaction.ResumeTests#aHolderThatBecomesConcurrentLetsANestedTransactionCommit"),
+    AN_EXPENSIVE_TRANSACTION_IS_STILL_REPEATED(
+            "transaction/RequestRunner.java",
+            "&& !transcript.isExpensive()",
+            "",
+            "transaction.ResumeTests#whatIsExpensiveToRepeatTakesTheWriteLock"),
+    A_FAILED_MEMBER_MOVES_THE_BASE(
+            "state/EntryRunner.java",
+            "? after.ran()",
+            "? !after.results().isEmpty()",
+            "state.GroupApplyTests#aMemberThatIsNotAppliedTakesTheLaterOnesWithIt"),
+    VERSION_4_CHANGES_ITS_MEANING(
+            "command/Rules.java",
+            "return areAtLeast(5);",
+            "return areAtLeast(4);",
+            "state.GroupApplyTests#underVersion4AFailedTransactionStillMovesTheBase"),
+    THE_CHECK_CONTINUES_WITHOUT_A_SQLITE_TRANSACTION(
+            "transaction/GroupCheck.java",
+            "return undo(shared);",
+            "return undo(shared) || true;",
+            "transaction.GroupCommitTests#aMemberThatEndsTheSqliteTransactionFailsAlone"),
+    A_COMMIT_THAT_TIMES_OUT_STAYS_QUEUED(
+            "transaction/ServedTransaction.java",
+            "!leader.groups().withdraw(member)",
+            "true",
+            "transaction.GroupCommitTests#aCommitThatTimesOutInTheQueueIsRolledBack"),
+    A_LOST_RESERVATION_GOES_UNNOTICED(
+            "rowid/RowidReservations.java",
+            "owner.lostIn = table;",
+            "",
+            "transaction.ResumeTests#autoincrementNeverHandsOutAKeyTwice"),
+    A_BEFORE_TRIGGER_SEES_THE_RESERVED_ROWID(
+            "rowid/RowidTable.java",
+            "RowidTable::runsBeforeInsert",
+            "trigger -> false",
+            "transaction.LoneTransactionTests#everyFormOfInsertAnswersAsInSqlite"),
+    A_READ_OF_A_VIRTUAL_TABLE_MAY_WRITE(
+            "state/ReadOnlyQueries.java", "\"VOpen\"", "\"\"", "transaction.ResumeTests#aReadCannotWrite"),
+    A_PLAN_THAT_DEPENDS_ON_THE_CLOCK_IS_KEPT(
+            "state/StatementRunner.java",
+            "functions.clockReads() == clockReads",
+            "true",
+            "state.CachedPlansTests#aPlanThatDependsOnTheClockIsNotKept");
+
+    final String source;
+    final String original;
+    final String replacement;
+    final String testClass;
+    final String testMethod;
+
+    /** The source and the test are named relative to the package {@code io.lightraft.sql}. */
+    PlantedTransactionBug(String source, String original, String replacement, String test) {
+        this.source = "sql/" + source;
+        this.original = original;
+        this.replacement = replacement;
+        testClass = "io.lightraft.sql." + test.substring(0, test.indexOf('#'));
+        testMethod = test.substring(test.indexOf('#') + 1);
+    }
+}

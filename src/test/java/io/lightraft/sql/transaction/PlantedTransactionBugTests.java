@@ -1,0 +1,63 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.node.MutantLoader;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
+
+/** Shows that the tests of transactions find bugs: each planted bug must fail the test named for it. */
+class PlantedTransactionBugTests {
+
+    @ParameterizedTest
+    @EnumSource
+    void changesAPlaceThatIsStillThere(PlantedTransactionBug bug) throws ClassNotFoundException {
+        MutantLoader.plant(bug.source, bug.original, bug.replacement);
+        test(getClass().getClassLoader(), bug);
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @EnumSource
+    void isCaught(PlantedTransactionBug bug) throws ClassNotFoundException {
+        Method test = test(MutantLoader.of(bug.source, bug.original, bug.replacement), bug);
+
+        List<Throwable> failures = run(test);
+
+        assertThat(failures).as("failures of %s", test).isNotEmpty().doesNotHaveAnyElementsOfTypes(LinkageError.class);
+        Throwable cause = failures.get(0).getCause() != null ? failures.get(0).getCause() : failures.get(0);
+        System.out.printf("%s: caught by %s: %.200s%n", bug, bug.testMethod, cause.toString().replace('\n', ' '));
+    }
+
+    private static Method test(ClassLoader loader, PlantedTransactionBug bug) throws ClassNotFoundException {
+        return Arrays.stream(loader.loadClass(bug.testClass).getDeclaredMethods())
+                .filter(method -> method.getName().equals(bug.testMethod))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("there is no test " + bug.testMethod));
+    }
+
+    private static List<Throwable> run(Method test) {
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        LauncherFactory.create(LauncherConfig.builder()
+                        .enableTestExecutionListenerAutoRegistration(false)
+                        .build())
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(DiscoverySelectors.selectMethod(test.getDeclaringClass(), test))
+                                .build(),
+                        listener);
+        return listener.getSummary().getFailures().stream()
+                .map(Failure::getException)
+                .toList();
+    }
+}
