@@ -146,6 +146,11 @@ enum PlantedBug {
             "node/proposal/LockedAppends.java",
             "first.index == entry.index() && first.term == entry.term()",
             "first.index == entry.index()"),
+    ALL_MEMBERS_OF_A_GROUP_HAVE_THE_SAME_BASE(
+            "node/proposal/LockedAppends.java", ".apply(previous + i)", ".apply(previous)"),
+    A_GROUP_IS_ANSWERED_WITH_ITS_FIRST_MEMBER("node/proposal/LockedAppends.java", "previous + 1 + i,", "previous + 1,"),
+    A_MEMBER_OF_A_GROUP_IS_TAKEN_FOR_A_PROPOSAL(
+            "node/proposal/LockedAppends.java", "LAST_NUMBER - commands.size() + 1", "LAST_NUMBER"),
     AN_EMPTIED_NODE_IS_TAKEN_IN_WITHOUT_A_CHANGE(
             "node/membership/BlankNodeAdmission.java",
             "asked.put(from, new Applicant(join.incarnation(), raft.term(), 0, false));",

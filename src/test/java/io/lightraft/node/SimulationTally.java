@@ -18,6 +18,7 @@ public final class SimulationTally {
         SNAPSHOTS_INSTALLED,
         DISKS_EMPTIED,
         TRANSACTIONS,
+        GROUPS,
         ANSWERS,
         POISON_ENTRIES,
         LEFT_OUT,

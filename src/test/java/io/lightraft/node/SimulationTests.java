@@ -28,6 +28,7 @@ class SimulationTests {
                         Kind.SNAPSHOTS_INSTALLED, 0.1,
                         Kind.DISKS_EMPTIED, 0.03,
                         Kind.TRANSACTIONS, 0.2,
+                        Kind.GROUPS, 0.03,
                         Kind.ANSWERS, 15.0));
     }
 

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * appends the changes on COMMIT. COMMIT is retried until there is an answer. If none comes, the session's node finds
  * the fate in its own state, where the id is stored with the entry. Once an entry of a later term than the lock's is
  * applied and the id is still missing, the transaction can never commit.
+ *
+ * <p>A concurrent transaction reads without the lock. Its COMMIT takes the lock, checks that the term and the value are
+ * still the same, and appends it in a group.
  */
 final class SimulationTransactions {
 
@@ -35,12 +38,14 @@ final class SimulationTransactions {
     private final Simulation world;
     private final SplittableRandom random;
     private final History<KeyedInput<Input<Integer>>, Output<Integer>> history;
+    private final SimulationGroups groups;
     private int lastId;
 
     SimulationTransactions(Simulation world, History<KeyedInput<Input<Integer>>, Output<Integer>> history) {
         this.world = world;
         this.random = world.random;
         this.history = history;
+        groups = new SimulationGroups(world);
     }
 
     /** One run of a node's process. What it knows dies with it. */
@@ -52,7 +57,10 @@ final class SimulationTransactions {
 
     /** What the leader knows of a transaction. */
     private static final class HostedTransaction {
-        final WriteLock<String> lock;
+        /** Null for a concurrent transaction. */
+        final @Nullable WriteLock<String> lock;
+
+        final long term;
         final String read;
         final long base;
 
@@ -60,8 +68,9 @@ final class SimulationTransactions {
         @Nullable
         CompletableFuture<String> fate;
 
-        HostedTransaction(WriteLock<String> lock, String read, long base) {
+        HostedTransaction(@Nullable WriteLock<String> lock, long term, String read, long base) {
             this.lock = lock;
+            this.term = term;
             this.read = read;
             this.base = base;
         }
@@ -86,25 +95,37 @@ final class SimulationTransactions {
         }
 
         void begin() {
+            if (random.nextInt(3) == 0) {
+                host(null, leader.core.raft.term());
+            } else {
+                lockWrites().whenComplete((lock, refused) -> {
+                    if (refused == null) {
+                        world.later(MAX_MILLIS, lock::release);
+                        host(lock, lock.term());
+                    } else {
+                        outcome.complete(NOT_DONE);
+                    }
+                });
+            }
+            world.later((int) (deadline - world.now()), () -> outcome.complete(UNKNOWN));
+        }
+
+        private void host(@Nullable WriteLock<String> lock, long term) {
+            SimulationState state = leader.node.state;
+            HostedTransaction hosted = new HostedTransaction(lock, term, state.local(key), state.lastCommand());
+            maybeDepose(leader.node);
+            carry(leader, home, () -> think(hosted));
+        }
+
+        private CompletableFuture<WriteLock<String>> lockWrites() {
             CompletableFuture<WriteLock<String>> granted = new CompletableFuture<>();
-            granted.whenComplete((lock, refused) -> {
-                if (refused == null) {
-                    HostedTransaction hosted =
-                            new HostedTransaction(lock, leader.node.state.local(key), leader.node.state.lastCommand());
-                    world.later(MAX_MILLIS, lock::release);
-                    maybeDepose(leader.node);
-                    carry(leader, home, () -> think(hosted));
-                } else {
-                    outcome.complete(NOT_DONE);
-                }
-            });
             leader.core.now(leader.node.clock());
-            leader.core.proposals.lockWrites(granted, deadline - world.now(), (what, question) -> {
+            leader.core.proposals.lockWrites(granted, Math.max(1, deadline - world.now()), (what, question) -> {
                 CompletableFuture<String> answer = new CompletableFuture<>();
                 leader.post(() -> question.accept(answer));
                 return answer;
             });
-            world.later((int) (deadline - world.now()), () -> outcome.complete(UNKNOWN));
+            return granted;
         }
 
         private void think(HostedTransaction hosted) {
@@ -142,7 +163,7 @@ final class SimulationTransactions {
             world.later(
                     5 + random.nextInt(40),
                     () -> home.post(() -> {
-                        lookUp(hosted.lock.term());
+                        lookUp(hosted.term);
                         if (!outcome.isDone()) {
                             commit(hosted);
                         }
@@ -161,28 +182,51 @@ final class SimulationTransactions {
         /** Appends the commit. The future completes with its fate, or never if the leader can't know the fate. */
         private CompletableFuture<String> append(HostedTransaction hosted) {
             CompletableFuture<String> fate = new CompletableFuture<>();
-            if (random.nextBoolean()) {
-                hosted.lock.append(SimulationState.part(id, hosted.base), false);
+            WriteLock<String> held = hosted.lock;
+            if (held == null) {
+                lockWrites().whenComplete((lock, refused) -> {
+                    if (refused == null) {
+                        checkAndAppend(hosted, lock, fate);
+                    } else {
+                        fate.complete(NOT_DONE);
+                    }
+                });
+                return fate;
             }
-            hosted.lock
-                    .append(SimulationState.commit(id, key, value, hosted.base, hosted.lock.term()), true)
-                    .whenComplete((result, failure) -> {
-                        if (failure == null) {
-                            // Checked later, because the future would swallow an exception thrown here.
-                            world.later(
-                                    0,
-                                    () -> SimulationInvariants.check(
-                                            result.equals(SimulationState.DONE),
-                                            "a commit was answered with what another entry did",
-                                            id));
-                            fate.complete(result);
-                        } else if (!(failure instanceof ReplicaException.OutcomeUnknown)) {
-                            fate.complete(NOT_DONE);
-                            hosted.lock.release();
-                        }
-                    });
-            maybeDepose(leader.node);
+            if (random.nextBoolean()) {
+                held.append(SimulationState.part(id, hosted.base), false);
+            }
+            follow(held.append(SimulationState.commit(id, key, value, hosted.base, hosted.term), true), held, fate);
             return fate;
+        }
+
+        private void checkAndAppend(HostedTransaction hosted, WriteLock<String> lock, CompletableFuture<String> fate) {
+            if (lock.term() == hosted.term && leader.node.state.local(key).equals(hosted.read)) {
+                follow(groups.append(leader.node, lock, id, key, value), lock, fate);
+            } else {
+                fate.complete(NOT_DONE);
+                groups.appendOthers(leader.node, lock, id);
+            }
+        }
+
+        /** Completes the fate from the result of the commit's entry. */
+        private void follow(CompletableFuture<String> entry, WriteLock<String> lock, CompletableFuture<String> fate) {
+            entry.whenComplete((result, failure) -> {
+                if (failure == null) {
+                    // Checked later, because the future would swallow an exception thrown here.
+                    world.later(
+                            0,
+                            () -> SimulationInvariants.check(
+                                    result.equals(SimulationState.DONE),
+                                    "a commit was answered with what another entry did",
+                                    id));
+                    fate.complete(result);
+                } else if (!(failure instanceof ReplicaException.OutcomeUnknown)) {
+                    fate.complete(NOT_DONE);
+                    lock.release();
+                }
+            });
+            maybeDepose(leader.node);
         }
     }
 
