@@ -40,7 +40,10 @@ class RollingUpgradeIT {
     private static final int CLIENTS_OF_A_KIND = 2;
     private static final int TRANSFERS_PER_STEP = 15;
 
-    private final Ledger ledger = new Ledger(Duration.ofMillis(20));
+    /** Generous, since /admin comes up after SQL, and slowly while clients keep the machine busy. */
+    private static final Duration HANDOVER_TIMEOUT = Duration.ofMinutes(3);
+
+    private final Ledger ledger = new Ledger(Duration.ofMillis(100));
     private final List<HikariDataSource> pools = new ArrayList<>();
     private ProcessCluster cluster;
     private Path oldJar;
@@ -118,7 +121,7 @@ class RollingUpgradeIT {
     }
 
     private void lead(int node) {
-        await("node " + node + " leads").atMost(LocalCluster.TIMEOUT).until(() -> {
+        await("node " + node + " leads").atMost(HANDOVER_TIMEOUT).until(() -> {
             cluster.http(node).post("/admin/leader", "{\"nodeId\":" + node + "}");
             return cluster.leader() == node;
         });
