@@ -46,7 +46,9 @@ enum PlantedBug {
             "waiting.add(new Waiter(future, deadline));",
             "(round == null ? waiting : round.readers).add(new Waiter(future, deadline));"),
     A_READ_DOES_NOT_WAIT_UNTIL_ITS_INDEX_IS_APPLIED(
-            "node/read/LinearizableReads.java", "round.readers) {\n            waiter.index = index;", "round.readers) { waiter.index = 0;"),
+            "node/read/LinearizableReads.java",
+            "round.readers) {\n            waiter.index = index;",
+            "round.readers) { waiter.index = 0;"),
     A_PROPOSAL_IS_APPENDED_EACH_TIME_IT_ARRIVES(
             "node/proposal/ProposalIntake.java",
             "long first = source.next;",

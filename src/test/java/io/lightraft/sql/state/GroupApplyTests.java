@@ -72,8 +72,8 @@ class GroupApplyTests {
                 node.applyAsFailed(group.get(1));
             }
             node.apply(group);
-            StatementResult.Rows rows =
-                    (StatementResult.Rows) Log.run(node, "SELECT group_concat(id, ' ') FROM t").get(0);
+            StatementResult.Rows rows = (StatementResult.Rows)
+                    Log.run(node, "SELECT group_concat(id, ' ') FROM t").get(0);
             return (String) rows.rows().get(0).get(0);
         }
     }

@@ -15,10 +15,7 @@ class LockingClauseTests {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     FOR UPDATE                              | WAIT
                     for no key update                       | WAIT
                     FOR SHARE                               | WAIT
@@ -36,10 +33,7 @@ class LockingClauseTests {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     SELECT a FROM t FOR UPDATE LIMIT 1                        | SELECT a FROM t LIMIT 1
                     SELECT a FROM t LIMIT ? FOR UPDATE                        | SELECT a FROM t LIMIT ?
                     SELECT a FROM t FOR UPDATE -- why                         | SELECT a FROM t -- why

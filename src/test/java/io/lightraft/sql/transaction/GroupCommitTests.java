@@ -136,7 +136,8 @@ class GroupCommitTests {
     @Test
     void eachMemberIsCheckedWithItsOwnSettings() {
         leader.client("CREATE TABLE child(t REFERENCES t)");
-        Client unchecked = leader.client("PRAGMA foreign_keys = OFF", "BEGIN CONCURRENT", "INSERT INTO child VALUES(9)");
+        Client unchecked =
+                leader.client("PRAGMA foreign_keys = OFF", "BEGIN CONCURRENT", "INSERT INTO child VALUES(9)");
         Client sensitive = begun("PRAGMA case_sensitive_like = ON", "INSERT INTO t VALUES(2, 'a' LIKE 'A')");
         Client usual = begun("INSERT INTO t VALUES(3, 'a' LIKE 'A') RETURNING v");
 

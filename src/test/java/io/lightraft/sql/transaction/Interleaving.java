@@ -14,8 +14,18 @@ final class Interleaving {
     private static final int MAX_OPEN = 6;
     private static final String CONCURRENT = "BEGIN CONCURRENT";
     private static final List<String> BEGINS = List.of(
-            CONCURRENT, CONCURRENT, CONCURRENT, CONCURRENT, CONCURRENT, CONCURRENT, CONCURRENT, CONCURRENT,
-            "BEGIN", "BEGIN", "BEGIN IMMEDIATE", "BEGIN READONLY");
+            CONCURRENT,
+            CONCURRENT,
+            CONCURRENT,
+            CONCURRENT,
+            CONCURRENT,
+            CONCURRENT,
+            CONCURRENT,
+            CONCURRENT,
+            "BEGIN",
+            "BEGIN",
+            "BEGIN IMMEDIATE",
+            "BEGIN READONLY");
 
     /** A statement that ran, and its answer. */
     record Exchange(Statement statement, String answer) {
@@ -48,8 +58,8 @@ final class Interleaving {
         @Override
         public String toString() {
             StringBuilder text = new StringBuilder(begin + " after " + from + " entries");
-            exchanges.forEach(one -> text.append(
-                    "\n  " + one.statement.sql() + " " + one.statement.positional() + " -- " + one.answer));
+            exchanges.forEach(one ->
+                    text.append("\n  " + one.statement.sql() + " " + one.statement.positional() + " -- " + one.answer));
             return text + "\n  COMMIT -- " + commit.join();
         }
     }

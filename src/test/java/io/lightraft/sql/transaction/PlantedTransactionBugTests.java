@@ -36,7 +36,9 @@ class PlantedTransactionBugTests {
 
         assertThat(failures).as("failures of %s", test).isNotEmpty().doesNotHaveAnyElementsOfTypes(LinkageError.class);
         Throwable cause = failures.get(0).getCause() != null ? failures.get(0).getCause() : failures.get(0);
-        System.out.printf("%s: caught by %s: %.200s%n", bug, bug.testMethod, cause.toString().replace('\n', ' '));
+        System.out.printf(
+                "%s: caught by %s: %.200s%n",
+                bug, bug.testMethod, cause.toString().replace('\n', ' '));
     }
 
     private static Method test(ClassLoader loader, PlantedTransactionBug bug) throws ClassNotFoundException {

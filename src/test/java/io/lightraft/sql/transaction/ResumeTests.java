@@ -86,7 +86,9 @@ class ResumeTests {
     @Test
     void aNewSchemaOrNewStatisticsAreAConflict() {
         for (String change : List.of("CREATE INDEX i ON t(v)", "ANALYZE")) {
-            assertThat(commitAfter("SELECT 1", change)).startsWith(Answer.CONFLICT).contains("the schema");
+            assertThat(commitAfter("SELECT 1", change))
+                    .startsWith(Answer.CONFLICT)
+                    .contains("the schema");
         }
     }
 

@@ -111,9 +111,9 @@ final class ScriptedLeader implements AutoCloseable {
         clients.forEach(client -> answers.add(enqueueCommit(client)));
         log.pauseLocks(false);
         // In this order, as an entry is applied before its COMMIT is answered.
-        awaitUntil(() -> answers.stream().filter(CompletableFuture::isDone).count() + log.unappliedCount()
-                        >= answers.size()
-                && !log.isLocked());
+        awaitUntil(() ->
+                answers.stream().filter(CompletableFuture::isDone).count() + log.unappliedCount() >= answers.size()
+                        && !log.isLocked());
         return answers;
     }
 

@@ -174,7 +174,8 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
     public ReplicaStatus status() {
         NodeId id = NodeId.of(0);
         ReplicaStatus.Counts counts = ReplicaStatus.Counts.NONE;
-        return new ReplicaStatus(id, NodeRole.LEADER, term, id, 0, 0, 0, 0, 0, true, null, null, null, counts, List.of());
+        return new ReplicaStatus(
+                id, NodeRole.LEADER, term, id, 0, 0, 0, 0, 0, true, null, null, null, counts, List.of());
     }
 
     private final class Lock implements WriteLock<List<StatementResult>> {

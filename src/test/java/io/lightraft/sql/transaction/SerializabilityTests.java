@@ -34,7 +34,8 @@ class SerializabilityTests {
             try {
                 play(seed);
             } catch (AssertionError | RuntimeException found) {
-                throw new AssertionError("Run it again: ./mvnw test -Dtest=SerializabilityTests -Dseeds=" + seed, found);
+                throw new AssertionError(
+                        "Run it again: ./mvnw test -Dtest=SerializabilityTests -Dseeds=" + seed, found);
             }
         }
 
