@@ -61,7 +61,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
     }
 
     /** Lets this node win another election. */
-    void beginNextTerm() {
+    synchronized void beginNextTerm() {
         term++;
     }
 

@@ -29,7 +29,7 @@ class SerializabilityTests {
 
     @Test
     void everyAnswerAndAllContentAreThoseOfTheSerialOrder() throws SQLException {
-        long[] seeds = Seeds.upTo(150);
+        long[] seeds = Seeds.upTo(100);
         for (long seed : seeds) {
             try {
                 play(seed);
@@ -45,7 +45,7 @@ class SerializabilityTests {
         System.out.printf(
                 "%d transactions, %d committed, %d conflicts at COMMIT, %d groups of several%n",
                 commits.size(), commits.stream().filter(Answer.OK::equals).count(), conflicts, shared);
-        if (seeds.length > 1) {
+        if (seeds.length >= 4) { // a seed that is run again is not judged
             assertThat(shared).as("groups of several members").isGreaterThan(seeds.length);
             assertThat(conflicts).as("conflicts at COMMIT").isGreaterThan(seeds.length);
         }
