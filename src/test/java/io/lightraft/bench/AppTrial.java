@@ -39,7 +39,8 @@ final class AppTrial {
         int warmUpSeconds = system == AppSystem.POSTGRES ? Math.min(2, WARM_UP_SECONDS) : WARM_UP_SECONDS;
         try (JdbcCluster cluster = system.start.call();
                 AppSession checker = new AppSession(cluster.connect(), 0)) {
-            new AppTrial(cluster, checker).run(TransactionBenchmark.chosen("workloads", AppWorkload.class), warmUpSeconds);
+            new AppTrial(cluster, checker)
+                    .run(TransactionBenchmark.chosen("workloads", AppWorkload.class), warmUpSeconds);
         }
     }
 
@@ -56,7 +57,8 @@ final class AppTrial {
             }
         }
         for (AppWorkload workload : workloads) {
-            System.out.println(measure(workload, workload.description, RAMP_UP_SECONDS, SECONDS).line());
+            System.out.println(measure(workload, workload.description, RAMP_UP_SECONDS, SECONDS)
+                    .line());
         }
         Shop.check(checker);
         Warehouses.check(checker);
@@ -103,7 +105,8 @@ final class AppTrial {
             @Override
             public void once(long n) throws IOException {
                 try {
-                    sessions.get(thread).transact(workload.body, ThreadLocalRandom.current().nextLong());
+                    sessions.get(thread)
+                            .transact(workload.body, ThreadLocalRandom.current().nextLong());
                 } catch (SQLException e) {
                     failures.add(e);
                     throw new IOException(e);

@@ -40,15 +40,12 @@ final class PostgresCluster implements JdbcCluster {
                     directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
         }
         run("initdb", "--pgdata=node0", "--username=postgres", "--auth=trust", "--no-sync");
-        Files.writeString(
-                directory.resolve("node0/postgresql.conf"),
-                """
+        Files.writeString(directory.resolve("node0/postgresql.conf"), """
                 listen_addresses = '127.0.0.1'
                 unix_socket_directories = ''
                 max_connections = 300
                 synchronous_standby_names = 'ANY 1 (*)'
-                """,
-                StandardOpenOption.APPEND);
+                """, StandardOpenOption.APPEND);
         start(0);
         for (int node = 1; node < MeasuredCluster.NODES; node++) {
             String primary = "--dbname=host=127.0.0.1 user=postgres port=" + PORT;
@@ -76,7 +73,8 @@ final class PostgresCluster implements JdbcCluster {
     private void start(int node) throws IOException {
         String data = "node" + node;
         run("pg_ctl", "start", "--pgdata=" + data, "--options=-p " + (PORT + node));
-        String pid = Files.readAllLines(directory.resolve(data + "/postmaster.pid")).get(0);
+        String pid =
+                Files.readAllLines(directory.resolve(data + "/postmaster.pid")).get(0);
         servers.add(ProcessHandle.of(Long.parseLong(pid)).orElseThrow());
     }
 

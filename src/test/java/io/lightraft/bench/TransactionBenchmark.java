@@ -27,11 +27,16 @@ final class TransactionBenchmark {
         Map<String, Map<AppSystem, AppFigures>> rows = new LinkedHashMap<>();
         for (AppSystem system : systems) {
             for (AppFigures figures : trial(system)) {
-                rows.computeIfAbsent(figures.row(), row -> new LinkedHashMap<>()).put(system, figures);
+                rows.computeIfAbsent(figures.row(), row -> new LinkedHashMap<>())
+                        .put(system, figures);
             }
         }
         print("transactions/s (ratio to PostgreSQL)", systems, rows, TransactionBenchmark::throughput);
-        print("retries per 100 commits", systems, rows, each(figures -> String.format(ROOT, "%.2f", figures.retryPercent())));
+        print(
+                "retries per 100 commits",
+                systems,
+                rows,
+                each(figures -> String.format(ROOT, "%.2f", figures.retryPercent())));
         print("p99 latency, ms", systems, rows, each(figures -> String.format(ROOT, "%,.0f", figures.p99Millis())));
         print(
                 "CPU per round trip, microseconds: nodes + client",

@@ -141,7 +141,13 @@ final class NodeProcess {
     private static List<String> java(Path jar) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         // Keep the JVM small and quick to start: several share two processors with the tests.
-        return List.of(java, "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", jar.toAbsolutePath().toString());
+        return List.of(
+                java,
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-jar",
+                jar.toAbsolutePath().toString());
     }
 
     static Path jar() {

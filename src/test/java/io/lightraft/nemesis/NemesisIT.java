@@ -59,7 +59,8 @@ class NemesisIT {
     @Test
     void whatClientsSeeUnderFaultsIsLinearizableAndAllNodesEndEqual() throws Exception {
         String command = "./mvnw verify -Dit.test=NemesisIT -Dnemesis.minutes=" + minutes + " -Dnemesis.nodes=" + nodes
-                + " -Dnemesis.transfersOnly=" + transfersOnly + " -Dnemesis.seed=" + seed + " -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Pthorough";
+                + " -Dnemesis.transfersOnly=" + transfersOnly + " -Dnemesis.seed=" + seed
+                + " -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Pthorough";
         System.out.println("nemesis: " + command);
         Path directory = emptyDirectory();
         Random random = new Random(seed);
