@@ -263,8 +263,9 @@ final class Sender {
                 e);
     }
 
+    /** The time comes first, so that a node adds keys at the end of its index rather than on a random page each. */
     private static String newKey() {
-        return "jdbc:" + UUID.randomUUID();
+        return "jdbc:" + Long.toHexString(System.currentTimeMillis()) + "-" + UUID.randomUUID();
     }
 
     private static SQLException unanswered(NodeException e, Risk risk) {
