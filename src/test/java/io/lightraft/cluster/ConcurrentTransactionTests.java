@@ -123,6 +123,20 @@ class ConcurrentTransactionTests {
         assertThat(rows(a)).isEqualTo("1:11 2:21");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"BEGIN", "BEGIN CONCURRENT"})
+    void aFirstReadSeesTheCountsOfItsOwnSession(String begin) throws IOException {
+        a.ask("CREATE VIEW IF NOT EXISTS counts AS SELECT last_insert_rowid() || '/' || changes()");
+        a.ask("UPDATE t SET v = 0");
+        b.ask("BEGIN IMMEDIATE");
+        b.ask("INSERT INTO t VALUES(77, 0)");
+        b.ask("ROLLBACK");
+
+        a.ask(begin);
+        a.ask("SELECT v FROM t");
+        assertThat(a.ask("SELECT * FROM counts")).contains("| 2/2 ");
+    }
+
     @Test
     void aLongReportIsNotRepeatedUnderTheLock() throws IOException {
         a.ask("BEGIN");

@@ -171,7 +171,7 @@ public final class CommandExecutor implements AutoCloseable {
         changedSchema = false;
         ranSetting = false;
         keysOff = false;
-        counts.begin(rowid != null ? rowid : previousRowid, session.changes(), 0);
+        counts.beginLazily(rowid != null ? rowid : previousRowid, session.changes(), 0);
     }
 
     /** Makes statements throw SQLITE_INTERRUPT once a condition holds. */
@@ -202,6 +202,7 @@ public final class CommandExecutor implements AutoCloseable {
 
     /** Runs a statement that was recorded. */
     StatementResult repeat(RecordedStatement recorded) throws TransactionLost, SQLException {
+        counts.ready();
         Statement statement = recorded.statement();
         SqlHead head = SqlHead.of(statement.sql());
         if (!OF_SAVEPOINTS.contains(head.verb())) {

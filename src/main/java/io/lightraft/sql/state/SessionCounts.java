@@ -28,6 +28,8 @@ final class SessionCounts {
     private final WriteConnection writer;
     private final DB database;
     private long rowid;
+    /** Whether SQLite's own values are still another session's; see {@link #beginLazily}. */
+    private boolean pending;
     private long rowsAffected;
 
     /** What changes() returns until a statement of this command sets it. */
@@ -53,9 +55,23 @@ final class SessionCounts {
      * @param affected the row count to report for a statement that changes no rows
      */
     void begin(long sessionRowid, long sessionChanges, long affected) throws SQLException {
+        beginLazily(sessionRowid, sessionChanges, affected);
+        ready();
+    }
+
+    /** Like {@link #begin}, but {@link #ready} must be called before any statement that could see the values. */
+    void beginLazily(long sessionRowid, long sessionChanges, long affected) {
         rowsAffected = affected;
-        startFrom(sessionRowid);
+        rowid = sessionRowid;
         changesBefore = sessionChanges;
+        pending = true;
+    }
+
+    void ready() throws SQLException {
+        if (pending) {
+            startFrom(rowid);
+            pending = false;
+        }
     }
 
     long rowid() {

@@ -55,7 +55,7 @@ final class StatementRunner implements AutoCloseable {
     private final NodeFunctions ofNode;
     private final LongTexts texts;
     private final SchemaChanges schema;
-    private final ReadOnlyQueries queries;
+    private final PlainQueries queries;
     /** Null before version 4 of the rules, where {@link OlderRowidCheck} takes its place. */
     private final @Nullable LargestRowid largest;
 
@@ -76,7 +76,7 @@ final class StatementRunner implements AutoCloseable {
         this.counts = counts;
         this.rules = rules;
         schema = new SchemaChanges(writer);
-        queries = new ReadOnlyQueries(writer);
+        queries = new PlainQueries(writer);
         largest = rules.areAtLeast(4) ? new LargestRowid(writer) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
         ofNode = new NodeFunctions(writer.connection(), rules);
@@ -129,7 +129,10 @@ final class StatementRunner implements AutoCloseable {
     }
 
     private StatementResult readOnly(RecordedStatement recorded) throws SQLException {
-        boolean guarded = !queries.cannotWrite(recorded.statement().sql());
+        boolean guarded = !queries.isPlain(recorded.statement().sql());
+        if (guarded) {
+            counts.ready();
+        }
         long returnable = returnableBytes;
         returnableBytes = limits.maxReturnedBytes();
         ofNode.reading(true);
@@ -323,7 +326,7 @@ final class StatementRunner implements AutoCloseable {
         ViewColumns.learnFor(sql, writer.connection());
         // Only transactions use the cache: a cached statement counts its steps differently from a fresh one.
         boolean cacheable = isTransaction
-                && (head.countsRows() || head == READ && queries.cannotWrite(sql))
+                && (head.countsRows() || head == READ && queries.isPlain(sql))
                 && !changedSchema
                 && !writer.needsReopen()
                 && StatementCache.accepts(sql);
@@ -403,7 +406,9 @@ final class StatementRunner implements AutoCloseable {
                             + " bytes (returnedBytes); ask for less of them at once");
         }
         budget.count(false);
-        counts.succeeded(head.countsRows());
+        if (head != READ) {
+            counts.succeeded(head.countsRows());
+        }
         String complaint = largest == null ? OlderRowidCheck.complaint(writer, counts, head, statement) : null;
         if (complaint != null) {
             return new StatementResult.Failed(SqlErrors.REFUSED, complaint);

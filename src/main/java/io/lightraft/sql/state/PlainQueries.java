@@ -10,18 +10,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tells which queries certainly can't write, so that they need no {@code PRAGMA query_only}, which expires all prepared
- * statements. A SELECT can write only through a virtual table, as {@code optimize()} of a full-text index does. Confined
- * to the thread that uses the writer.
+ * Tells which queries are plain: they can't write, and don't ask for the session's counts. They need no {@code PRAGMA
+ * query_only}, which expires all prepared statements. A SELECT can write only through a virtual table, as {@code
+ * optimize()} of a full-text index does. Confined to the thread that uses the writer.
  */
-final class ReadOnlyQueries {
+final class PlainQueries {
 
     private static final int MAX_KNOWN = 1_000;
 
     private final WriteConnection writer;
     private final Map<String, Boolean> known = new HashMap<>();
 
-    ReadOnlyQueries(WriteConnection writer) {
+    PlainQueries(WriteConnection writer) {
         this.writer = writer;
     }
 
@@ -30,7 +30,7 @@ final class ReadOnlyQueries {
         known.clear();
     }
 
-    boolean cannotWrite(String sql) throws SQLException {
+    boolean isPlain(String sql) throws SQLException {
         Boolean answer = known.get(sql);
         if (answer != null) {
             return answer;
@@ -40,7 +40,9 @@ final class ReadOnlyQueries {
         }
         try {
             answer = SqliteConnections.program(writer.connection(), sql).stream()
-                    .noneMatch(step -> step.opcode().equals("VOpen"));
+                    .noneMatch(step -> step.opcode().equals("VOpen")
+                            || step.p4().startsWith("last_insert_rowid(")
+                            || step.p4().startsWith("changes("));
         } catch (SQLException e) {
             if (SqlErrors.isDeterministic(e)) {
                 return false; // running the query reports the error
