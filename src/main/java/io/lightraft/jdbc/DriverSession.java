@@ -44,6 +44,7 @@ final class DriverSession {
     final Transaction transaction;
     private final DeadlockResolver deadlocks;
     private final TransactionStarter starter;
+    private final DeferredCommit deferredCommit;
     private volatile boolean autoCommit = true;
     private boolean readOnly;
     private int timeoutMillis;
@@ -65,6 +66,7 @@ final class DriverSession {
     DriverSession(ConnectionUrl url) {
         sender = new Sender(url);
         transaction = new Transaction();
+        deferredCommit = new DeferredCommit(lock, sender);
         deadlocks = DeadlockResolver.of(url.cluster().hosts());
         starter = new TransactionStarter(url, deadlocks, sender, transaction);
         timeoutMillis = (int) url.number(Property.SOCKET_TIMEOUT);
@@ -243,6 +245,7 @@ final class DriverSession {
         }
         unread = null;
         refuseWhatIsLost();
+        deferredCommit.statementFollows();
         transaction.willRun(kind);
         if (kind != SqlKind.READ && !readOnly) {
             deadlocks.mayWait();
@@ -373,8 +376,23 @@ final class DriverSession {
         if (transaction.isOpen() && transaction.hasWritten()) {
             commitWrites();
         } else if (transaction.state() != State.NONE) {
-            execute(new BoundStatement("COMMIT"), 0, call(0));
+            if (!deferCommit()) {
+                execute(new BoundStatement("COMMIT"), 0, call(0));
+            }
             transaction.committed();
+        }
+    }
+
+    private boolean deferCommit() {
+        enter();
+        try {
+            boolean deferred = transaction.isOpen() && !closed && !isReading() && deferredCommit.tryDefer();
+            if (deferred) {
+                transaction.end();
+            }
+            return deferred;
+        } finally {
+            leave();
         }
     }
 
@@ -421,6 +439,7 @@ final class DriverSession {
     void close() {
         enter();
         try {
+            deferredCommit.send();
             if (transaction.isOpen() && !isReading()) {
                 sender.stream().end(new Call(Deadline.in(CLOSE_TIMEOUT_MILLIS)));
             }

@@ -69,6 +69,9 @@ final class TransactionStarter {
         if (mode == BeginMode.IMMEDIATE) {
             deadlocks.mayWait();
         }
+        if (mode != BeginMode.READONLY) {
+            sender.stream().preferLeader();
+        }
         try {
             if (choice != null) {
                 choice.awaitTurn(call.deadline());

@@ -195,6 +195,12 @@ public final class Session {
         return transaction != null && !transaction.readOnly;
     }
 
+    /** Whether a transaction is open for which COMMIT and ROLLBACK are the same: it has only read, and not failed. */
+    public boolean hasOnlyRead() {
+        OpenTransaction open = transaction;
+        return open != null && open.failure == null && open.client.hasOnlyRead();
+    }
+
     /**
      * Sets how to cancel the running statement.
      *

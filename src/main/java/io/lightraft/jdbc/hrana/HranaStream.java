@@ -60,6 +60,21 @@ public interface HranaStream extends Closeable {
     /** Stores SQL on the node under an id, for {@link Step#stored}. */
     void store(int id, String sql, Call call) throws IOException;
 
+    /** Says that the next request begins a transaction that runs on the leader. */
+    default void preferLeader() {}
+
+    /**
+     * Ends a transaction that has only read, without a request: the node learns of it with the next one.
+     *
+     * @return false if the node has not offered that, so that COMMIT has to be sent
+     */
+    default boolean deferCommit() {
+        return false;
+    }
+
+    /** Tells the node of a deferred COMMIT, if no request has done so. */
+    default void sendDeferredCommit(Call call) throws IOException {}
+
     /** Ends the stream on its node, which rolls back an open transaction. */
     void end(Call call) throws IOException;
 

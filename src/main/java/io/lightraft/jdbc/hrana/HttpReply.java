@@ -36,6 +36,10 @@ final class HttpReply extends ReplyReader {
                 case "type" -> type = json.string();
                 case "step" -> step = ((Number) valueOr(json.value(), 0L)).intValue();
                 case "portable_baton" -> stream.mayMoveWith(json.string());
+                case "may_defer_commit" -> {
+                    json.value();
+                    stream.mayDeferCommit();
+                }
                 case "cols" -> columns = readColumns();
                 case "error" -> error = ServerError.of(json.value());
                 default -> json.value();

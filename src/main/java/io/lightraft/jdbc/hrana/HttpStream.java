@@ -24,6 +24,8 @@ final class HttpStream implements HranaStream {
     private static final int UNAUTHORIZED = 401;
     private static final int SERVER_ERROR = 500;
     private static final long MAX_MOVE_PAUSE_SECONDS = 30;
+    /** After a baton, this makes the node end the stream's transaction first. */
+    private static final String AFTER_COMMIT = ".committed";
     private static final String NO_LOGIN =
             "the cluster wants a login: add user=NAME&password=PASSWORD or token=TOKEN to the URL, or set them as properties.";
 
@@ -41,6 +43,9 @@ final class HttpStream implements HranaStream {
 
     private boolean onOtherNode;
     private boolean loginChecked;
+    private boolean prefersLeader;
+    /** Whether the last answer said that the open transaction has only read. */
+    private boolean mayDeferCommit;
 
     HttpStream(ClusterAddress cluster, String level) {
         this.cluster = cluster;
@@ -68,10 +73,14 @@ final class HttpStream implements HranaStream {
 
     private void moveToLeader(Call call) {
         String portable = portableBaton;
-        if (portable == null || socket == null) {
+        boolean movesEmpty = prefersLeader && baton == null; // a new stream has no state to take along
+        prefersLeader = false;
+        if (portable == null && !movesEmpty || socket == null) {
             return;
         }
-        InetSocketAddress leader = nodes.leader.leaderOtherThan(socket.node, cluster);
+        InetSocketAddress leader = portable == null
+                ? nodes.leader.knownOtherThan(socket.node)
+                : nodes.leader.leaderOtherThan(socket.node, cluster);
         if (leader == null || !moves.tryAcquire(System.nanoTime())) {
             return;
         }
@@ -81,6 +90,32 @@ final class HttpStream implements HranaStream {
             socket = toLeader;
             baton = portable;
             onOtherNode = false;
+        }
+    }
+
+    @Override
+    public void preferLeader() {
+        prefersLeader = true;
+    }
+
+    void mayDeferCommit() {
+        mayDeferCommit = true;
+    }
+
+    @Override
+    public boolean deferCommit() {
+        boolean defers = mayDeferCommit && baton != null;
+        mayDeferCommit = false;
+        if (defers) {
+            baton += AFTER_COMMIT;
+        }
+        return defers;
+    }
+
+    @Override
+    public void sendDeferredCommit(Call call) throws IOException {
+        if (baton != null && baton.endsWith(AFTER_COMMIT)) {
+            pipeline(new JsonWriter(), call);
         }
     }
 
@@ -130,6 +165,7 @@ final class HttpStream implements HranaStream {
             steps.get(i).write(json.raw(i == 0 ? "" : ","), i);
         }
         portableBaton = null;
+        mayDeferCommit = false;
         if (!whole || key != null) { // a write without a key is worth the wait: its outcome would be unknown
             giveUpOnReplacedLeader();
         }

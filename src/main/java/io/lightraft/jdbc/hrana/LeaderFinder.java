@@ -43,12 +43,18 @@ final class LeaderFinder {
     /** Returns the leader for a connection whose node says that another leads. If it is unknown, starts a search. */
     @Nullable
     InetSocketAddress leaderOtherThan(InetSocketAddress follower, ClusterAddress cluster) {
-        InetSocketAddress known = leader;
-        if (known == null || inDoubt || known.equals(follower)) {
+        InetSocketAddress known = knownOtherThan(follower);
+        if (known == null) {
             startSearch(cluster);
-            return null;
         }
         return known;
+    }
+
+    /** Returns the leader if it is known, and is not this node. */
+    @Nullable
+    InetSocketAddress knownOtherThan(InetSocketAddress node) {
+        InetSocketAddress known = leader;
+        return inDoubt || node.equals(known) ? null : known;
     }
 
     /** Connects to the node if it confirms in time that it leads. Otherwise no connection tries until after a search. */

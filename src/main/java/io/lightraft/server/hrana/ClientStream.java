@@ -109,6 +109,12 @@ public final class ClientStream {
         engine.close(session);
     }
 
+    /** Rolls back the open transaction; the stream continues. */
+    void endTransaction() {
+        engine.close(session);
+        begun = false;
+    }
+
     /** Notes that a statement has succeeded, to track whether the client has begun a transaction. */
     void succeeded(TransactionControl control) {
         begun = control.isBegin() || begun && !control.ends();

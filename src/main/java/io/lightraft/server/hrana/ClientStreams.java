@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientStreams implements AutoCloseable {
 
+    /**
+     * After a baton, this first ends the stream's transaction, which has only read. So the driver needs no round trip
+     * for such a COMMIT. It is part of the baton, which every proxy and every older node passes on.
+     */
+    static final String AFTER_COMMIT = ".committed";
+
     private static final long LIFETIME_NANOS = Duration.ofHours(1).toNanos();
     private static final long MAX_BYTES = 32 << 20;
     private static final long LARGE_BYTES = 1 << 20;
@@ -110,11 +116,18 @@ final class ClientStreams implements AutoCloseable {
         } else if (PortableBaton.isPortable(baton)) {
             return new ClientStream(engine, PortableBaton.state(baton));
         }
-        IdleStream one = remove(baton);
+        IdleStream one = remove(withoutSuffix(baton));
         if (one != null) {
+            if (baton.endsWith(AFTER_COMMIT)) {
+                one.stream.endTransaction();
+            }
             return one.stream;
         }
         throw expired();
+    }
+
+    static String withoutSuffix(String baton) {
+        return baton.endsWith(AFTER_COMMIT) ? baton.substring(0, baton.length() - AFTER_COMMIT.length()) : baton;
     }
 
     /** Returns a stand-in for a stream that is over. Every statement on it fails with the given error. */

@@ -12,7 +12,8 @@ import tools.jackson.core.JsonGenerator;
 /**
  * Answers a Hrana cursor request: streams the results of a batch as lines of JSON. The first line has the baton. If the
  * batch ends a transaction that ran on another node, the last line offers the driver a {@link PortableBaton}, with which
- * it can continue on the leader.
+ * it can continue on the leader. If the open transaction has only read, that line tells the driver that it may {@linkplain
+ * ClientStreams#AFTER_COMMIT defer its COMMIT}.
  */
 final class CursorReply implements ReplyWriter, StepSink {
 
@@ -95,6 +96,11 @@ final class CursorReply implements ReplyWriter, StepSink {
         json.writeNullProperty("replication_index");
         if (portableBaton != null) {
             json.writeStringProperty("portable_baton", portableBaton);
+        } else if (stream.options.driver()
+                && stream.session.hasOnlyRead()
+                // Elsewhere the COMMIT is needed, to offer the move.
+                && (!stream.session.isInLeaderTransaction() || leadership.get().isLeader())) {
+            json.writeBooleanProperty("may_defer_commit", true);
         }
         json.writeEndObject();
         json.writeRaw('\n');

@@ -117,7 +117,7 @@ final class StreamHandler implements HttpRequestHandler {
             clients.checkCapacity();
         } catch (ReplicaException.Busy e) {
             if (baton != null && !stream.isOver()) {
-                streams.keep(baton, stream);
+                streams.keep(ClientStreams.withoutSuffix(baton), stream);
             }
             throw e;
         }

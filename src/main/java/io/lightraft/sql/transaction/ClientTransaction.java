@@ -71,6 +71,11 @@ public final class ClientTransaction {
         return reply;
     }
 
+    /** Whether it has neither written nor taken the write lock. */
+    public boolean hasOnlyRead() {
+        return term == 0;
+    }
+
     /** Takes the write lock, and runs one statement. */
     public TransactionReply runLocked(List<Statement> statement, boolean waits, Deadline deadline, Duration work) {
         Command.Write command = new Command.Write(statement, Mode.EACH, session, null);
