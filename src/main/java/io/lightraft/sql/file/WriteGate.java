@@ -53,6 +53,11 @@ public final class WriteGate {
         }
     }
 
+    /** Takes the lock if it is free, and nobody waits for it. */
+    public boolean tryEnter() {
+        return !isWanted() && permit.tryAcquire();
+    }
+
     private void beginToWait() {
         waiting.incrementAndGet();
         if (permit.availablePermits() == 0 || waiting.get() > 1) {

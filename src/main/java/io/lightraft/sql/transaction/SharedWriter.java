@@ -15,15 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread and the connection that concurrent transactions share. SQLite has one writer, so they take turns: a
+ * The connection that concurrent transactions share. SQLite has one writer, so they take turns: a
  * transaction stays open on the connection until somebody else needs it, and is then rolled back (parked). For its next
- * request it is replayed (resumed). One thread with a queue does more than many threads passing a lock around, as it
- * never waits for the next one to wake up. Thread-safe.
+ * request it is replayed (resumed). A request that finds the writer free runs on its own thread. The others queue up for
+ * one thread, which does more than many threads passing a lock around: it never waits for the next one to wake up.
+ * Thread-safe.
  */
 final class SharedWriter implements AutoCloseable {
 
@@ -48,8 +50,14 @@ final class SharedWriter implements AutoCloseable {
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean closed;
 
-    // Confined to the thread.
-    private boolean entered;
+    /** Whether the thread waits without a timeout, and so would not notice an idle transaction. */
+    private volatile boolean sleeping;
+
+    /** Guards the writing of the fields below, and the use of the connection. */
+    private final ReentrantLock turn = new ReentrantLock();
+
+    private volatile boolean entered;
+    private volatile long usedNanos;
     private @Nullable TransactionConnection connection;
     private @Nullable Transcript resumed;
 
@@ -58,7 +66,7 @@ final class SharedWriter implements AutoCloseable {
         this.gate = gate;
         thread = new Thread(null, this::loop, name, DaemonThreads.STACK_BYTES);
         thread.setDaemon(true);
-        gate.onWanted(() -> LockSupport.unpark(thread));
+        gate.onWanted(this::leaveIfWanted);
     }
 
     /**
@@ -68,6 +76,42 @@ final class SharedWriter implements AutoCloseable {
      * @throws ReplicaException.Busy if the deadline passed first; nothing was run
      */
     void run(LiveTransaction live, Work work, Deadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (!tryRunHere(live, work)) {
+            runQueued(live, work, deadline);
+        }
+    }
+
+    private boolean tryRunHere(LiveTransaction live, Work work)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (!queue.isEmpty() || gate.isWanted() || !turn.tryLock()) {
+            return false;
+        }
+        try {
+            entered = entered || gate.tryEnter();
+            return entered && resume(live.transcript(), work);
+        } finally {
+            usedNanos = System.nanoTime();
+            turn.unlock();
+            leaveIfWanted();
+            if (sleeping || !started.get()) {
+                wake();
+            }
+        }
+    }
+
+    /** Whoever has the turn calls this afterwards, so nobody waits for a writer that is idle. */
+    private void leaveIfWanted() {
+        while (entered && gate.isWanted() && !turn.isHeldByCurrentThread() && turn.tryLock()) {
+            try {
+                leave();
+            } finally {
+                turn.unlock();
+            }
+        }
+    }
+
+    private void runQueued(LiveTransaction live, Work work, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         FutureTask<Boolean> task = new FutureTask<>(() -> resume(live.transcript(), work));
         queue.addLast(task);
@@ -161,26 +205,39 @@ final class SharedWriter implements AutoCloseable {
     }
 
     private void loop() {
-        long enteredNanos = 0;
-        long usedNanos = 0;
-        while (!closed || !queue.isEmpty()) {
-            long now = System.nanoTime();
-            boolean idle = queue.isEmpty();
-            if (entered
-                    && (gate.isWanted() && (idle || now - enteredNanos > MIN_TURN_NANOS)
-                            || idle && now - usedNanos >= MAX_IDLE_NANOS)) {
-                leave();
-            } else if (idle) {
-                LockSupport.parkNanos(entered ? MAX_IDLE_NANOS : Long.MAX_VALUE);
-            } else if (entered || closed) { // once closed, tasks only learn that their transactions are over
-                runNext();
-                usedNanos = System.nanoTime();
-            } else {
+        while (!closed || !queue.isEmpty() || entered) {
+            turn.lock();
+            try {
+                runQueue();
+                if (closed || System.nanoTime() - usedNanos >= MAX_IDLE_NANOS) {
+                    leave();
+                }
+            } finally {
+                turn.unlock();
+            }
+            leaveIfWanted();
+            sleeping = System.nanoTime() - usedNanos >= MAX_IDLE_NANOS;
+            if (queue.isEmpty() && !closed) {
+                LockSupport.parkNanos(sleeping && !entered ? Long.MAX_VALUE : MAX_IDLE_NANOS);
+            }
+            sleeping = false;
+        }
+    }
+
+    private void runQueue() {
+        long enteredNanos = System.nanoTime();
+        while (!queue.isEmpty()) {
+            if (!entered && !closed) { // once closed, tasks only learn that their transactions are over
                 entered = gate.enter(GATE_TIMEOUT);
                 enteredNanos = System.nanoTime();
+            } else {
+                runNext();
+                usedNanos = System.nanoTime();
+                if (gate.isWanted() && usedNanos - enteredNanos > MIN_TURN_NANOS) {
+                    leave();
+                }
             }
         }
-        leave();
     }
 
     private void runNext() {
@@ -203,7 +260,7 @@ final class SharedWriter implements AutoCloseable {
         }
     }
 
-    /** Lets others write to the file. Only for the writer's own thread. */
+    /** Lets others write to the file. Only for whoever has the turn. */
     void leave() {
         park();
         if (entered) {
