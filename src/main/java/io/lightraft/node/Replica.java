@@ -252,6 +252,12 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     }
 
     @Override
+    public CompletableFuture<Long> awaitCommitted(Duration timeout) {
+        long index = core.commitIndex;
+        return appliedIndex >= index ? CompletableFuture.completedFuture(index) : awaitApplied(index, timeout);
+    }
+
+    @Override
     public Leadership leadership() {
         return failure == null ? core.leadership : Leadership.UNKNOWN;
     }

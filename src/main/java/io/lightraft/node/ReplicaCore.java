@@ -98,6 +98,8 @@ public final class ReplicaCore<R> {
     private long tickCount;
     /** Read by any thread. */
     volatile Leadership leadership = Leadership.UNKNOWN;
+    /** Read by any thread. It is set before any other node hears of it. */
+    volatile long commitIndex;
 
     private long knownTerm;
     private long knownLeader;
@@ -306,6 +308,7 @@ public final class ReplicaCore<R> {
         }
         reads.flush();
         if (raft.hasReady()) {
+            commitIndex = raft.commitIndex();
             handOut(raft.ready());
             noteLeader();
         }

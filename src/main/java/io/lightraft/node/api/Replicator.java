@@ -57,6 +57,11 @@ public interface Replicator<R> {
         return readIndex(timeout);
     }
 
+    /** Completes when this node has applied all entries that it knows to be committed. It asks no other node. */
+    default CompletableFuture<Long> awaitCommitted(Duration timeout) {
+        return readIndex(timeout);
+    }
+
     ReplicaStatus status();
 
     /** Returns who leads. Unlike {@link #status}, it is cheap enough to call for every statement. */

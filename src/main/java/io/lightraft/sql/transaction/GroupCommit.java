@@ -12,6 +12,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +41,13 @@ final class GroupCommit {
             LiveTransaction live,
             IdempotencyKey key,
             Deadline deadline,
-            CompletableFuture<List<StatementResult>> outcome) {}
+            CompletableFuture<List<StatementResult>> outcome,
+            long sinceNanos) {}
+
+    /** A majority has stored entries that this node appended at that time, as the leader of that term. */
+    private record Confirmation(long term, long nanos) {}
+
+    private static final long MAX_CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Replicator<List<StatementResult>> replicator;
     private final SharedWriter writer;
@@ -46,12 +56,24 @@ final class GroupCommit {
     private final Deque<Member> waiting = new ArrayDeque<>();
     /** Whether the write lock is requested, or a group is being checked. */
     private boolean active;
+    /** Whether the timer will look at the waiting members. */
+    private boolean delayed;
 
+    private final GroupPacing pacing = new GroupPacing();
+    private final IntSupplier open;
+    private final ScheduledExecutorService timer;
+    private volatile Confirmation confirmed = new Confirmation(0, 0);
+
+    /** @param open how many transactions are open */
     GroupCommit(
             Replicator<List<StatementResult>> replicator,
             SharedWriter writer,
             Supplier<GroupCheck> checks,
-            TransactionStats stats) {
+            TransactionStats stats,
+            IntSupplier open,
+            ScheduledExecutorService timer) {
+        this.open = open;
+        this.timer = timer;
         this.replicator = replicator;
         this.writer = writer;
         this.checks = checks;
@@ -61,12 +83,14 @@ final class GroupCommit {
     void add(Member member) {
         synchronized (this) {
             waiting.add(member);
-            if (active) {
-                return;
-            }
-            active = true;
         }
         requestLock();
+    }
+
+    /** Whether a group has shown just now that this node leads in that term. */
+    boolean wasJustConfirmed(long term) {
+        Confirmation last = confirmed;
+        return last.term == term && System.nanoTime() - last.nanos < MAX_CONFIRMATION_NANOS;
     }
 
     /** Takes a member out of the queue. Returns false if it is too late: its outcome will be completed. */
@@ -75,13 +99,9 @@ final class GroupCommit {
     }
 
     private void requestLock() {
-        Member last;
-        synchronized (this) {
-            last = waiting.peekLast();
-            active = last != null;
-        }
-        if (last != null) {
-            replicator.lockWrites(last.deadline.remaining()).whenComplete((lock, failure) -> {
+        Deadline deadline = startGroup();
+        if (deadline != null) {
+            replicator.lockWrites(deadline.remaining()).whenComplete((lock, failure) -> {
                 if (failure == null) {
                     writer.runFirst(() -> commit(lock));
                 } else {
@@ -91,9 +111,42 @@ final class GroupCommit {
         }
     }
 
+    /** Returns until when to wait for the lock, or null if no group begins now. */
+    private synchronized @Nullable Deadline startGroup() {
+        if (active || waiting.isEmpty()) {
+            return null;
+        }
+        long delay =
+                pacing.delayNanos(waiting.size(), open.getAsInt(), System.nanoTime() - waiting.getFirst().sinceNanos);
+        if (delay > 0 && (delayed || startTimer(delay))) {
+            return null;
+        }
+        active = true;
+        return waiting.getLast().deadline;
+    }
+
+    private boolean startTimer(long nanos) {
+        try {
+            timer.schedule(
+                    () -> {
+                        synchronized (this) {
+                            delayed = false;
+                        }
+                        requestLock();
+                    },
+                    nanos,
+                    TimeUnit.NANOSECONDS);
+            delayed = true;
+        } catch (RejectedExecutionException e) {
+            // The node is stopping, and the members will learn that.
+        }
+        return delayed;
+    }
+
     private void refused(@Nullable Throwable failure) {
         List<Member> failed = new ArrayList<>();
         synchronized (this) {
+            active = false;
             boolean late = failure instanceof ReplicaException.Busy;
             waiting.removeIf(member -> (!late || member.deadline.hasPassed()) && failed.add(member));
         }
@@ -130,6 +183,7 @@ final class GroupCommit {
                 lock.release();
             }
             synchronized (this) {
+                active = false;
                 candidates.descendingIterator().forEachRemaining(waiting::addFirst);
             }
             requestLock();
@@ -144,7 +198,14 @@ final class GroupCommit {
             commands.add(previous -> passed.command(isFirst ? passed.base() : previous));
         }
         stats.committedGroup(group.size());
+        long appendedNanos = System.nanoTime();
         List<CompletableFuture<List<StatementResult>>> results = lock.appendAll(commands);
+        results.get(0).thenRun(() -> {
+            confirmed = new Confirmation(lock.term(), appendedNanos);
+            synchronized (this) {
+                pacing.applied(group.size(), System.nanoTime() - appendedNanos);
+            }
+        });
         for (int i = 0; i < group.size(); i++) {
             CompletableFuture<List<StatementResult>> outcome = group.get(i).member().outcome;
             results.get(i).whenComplete((applied, failure) -> {

@@ -190,7 +190,7 @@ final class RequestRunner {
                 return;
             }
         }
-        awaitFreshness(deadline);
+        awaitFreshness(false, deadline);
         if (text.control().isBegin()) {
             statements.answer(StatementResult.NOTHING);
         } else if (isControl(text)) {
@@ -222,8 +222,13 @@ final class RequestRunner {
 
     private void runShared(Statements statements, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
-        awaitFreshness(deadline);
         if (!live.isParked()) {
+            // Its COMMIT goes through the log, which proves that this node led. So a round of heartbeats only keeps a
+            // deposed leader from showing old data to a transaction that will fail, and a recent proof does as well.
+            awaitFreshness(
+                    leader.groups()
+                            .wasJustConfirmed(leader.replicator().leadership().term()),
+                    deadline);
             Leadership leadership = leader.replicator().leadership();
             if (!leadership.isLeader()) {
                 throw new TransactionEndedException("the leader changed");
@@ -340,12 +345,16 @@ final class RequestRunner {
         return reply(Status.OPEN, "", List.of());
     }
 
-    /** Waits so that the first statement sees everything committed before it arrived. */
-    private void awaitFreshness(Deadline deadline) {
+    /**
+     * Waits so that the first statement sees everything committed before it arrived.
+     *
+     * @param leads whether this node may assume that it still leads
+     */
+    private void awaitFreshness(boolean leads, Deadline deadline) {
         if (!fresh) {
             waiting = true;
             try {
-                await(freshness(deadline), deadline);
+                await(leads ? leader.replicator().awaitCommitted(deadline.remaining()) : freshness(deadline), deadline);
                 fresh = true;
             } finally {
                 endWait();

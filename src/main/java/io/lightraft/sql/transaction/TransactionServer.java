@@ -126,7 +126,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         services = new LeaderServices(
                 replicator,
                 writer,
-                new GroupCommit(replicator, writer, checks, stats),
+                new GroupCommit(replicator, writer, checks, stats, openCount::get, clock),
                 stats,
                 time,
                 appenders,
