@@ -161,6 +161,17 @@ class JdbcLeaderMoveTests {
     }
 
     @Test
+    void aNewConnectionBeginsItsFirstTransactionAtAKnownLeader() throws Exception {
+        runTransactionsUntilAt(leader, connect(follower, leader));
+        connect(follower, leader); // the leader's turn
+        Connection fresh = connect(follower, leader);
+
+        fresh.setAutoCommit(false);
+
+        assertThat(isAt(leader, fresh)).isTrue();
+    }
+
+    @Test
     void followsANewLeader() throws Exception {
         Connection connection = connect(follower, leader);
         execute(connection, "INSERT INTO t(id) VALUES(-20)");
