@@ -15,7 +15,8 @@
  * </ol>
  *
  * <p>{@code BeginModes} chooses how a transaction begins. {@code DeadlockResolver} lets nested transactions continue, and
- * has the driver's only thread. The driver needs nothing but the JDK.
+ * {@code DeferredCommit} saves a round trip. They and the search for the leader each have a daemon thread, which ends
+ * when idle. The driver needs nothing but the JDK.
  */
 @NullMarked
 package io.lightraft.jdbc;
