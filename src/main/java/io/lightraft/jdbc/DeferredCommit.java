@@ -1,12 +1,12 @@
 package io.lightraft.jdbc;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Deadline;
 import java.io.IOException;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import io.lightraft.jdbc.hrana.Deadline;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
 
 /**
  * Saves the round trip for the COMMIT of a transaction that has only read. Such a COMMIT can't fail, so it travels with

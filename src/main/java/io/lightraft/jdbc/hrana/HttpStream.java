@@ -26,6 +26,7 @@ final class HttpStream implements HranaStream {
     private static final long MAX_MOVE_PAUSE_SECONDS = 30;
     /** After a baton, this makes the node end the stream's transaction first. */
     private static final String AFTER_COMMIT = ".committed";
+
     private static final String NO_LOGIN =
             "the cluster wants a login: add user=NAME&password=PASSWORD or token=TOKEN to the URL, or set them as properties.";
 

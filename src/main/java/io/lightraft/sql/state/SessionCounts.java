@@ -30,6 +30,7 @@ final class SessionCounts {
     private long rowid;
     /** Whether SQLite's own values are still another session's; see {@link #beginLazily}. */
     private boolean pending;
+
     private long rowsAffected;
 
     /** What changes() returns until a statement of this command sets it. */

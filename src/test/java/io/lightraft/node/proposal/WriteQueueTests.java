@@ -1,6 +1,5 @@
 package io.lightraft.node.proposal;
 
-import java.util.function.LongFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.LoopDeadline;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -221,7 +221,10 @@ class WriteQueueTests {
     private static final class Nobody implements QueuedWriteLock.Owner<String> {
         @Override
         public void append(
-                QueuedWriteLock<String> lock, List<LongFunction<byte[]>> commands, boolean last, List<CompletableFuture<String>> results) {}
+                QueuedWriteLock<String> lock,
+                List<LongFunction<byte[]>> commands,
+                boolean last,
+                List<CompletableFuture<String>> results) {}
 
         @Override
         public void release(QueuedWriteLock<String> lock) {}
