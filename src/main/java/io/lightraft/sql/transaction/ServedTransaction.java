@@ -14,6 +14,7 @@ import io.lightraft.sql.latency.StatementShape;
 import io.lightraft.sql.state.CommandExecutor.TransactionLost;
 import io.lightraft.sql.state.Replay;
 import io.lightraft.sql.transaction.TransactionReply.Status;
+import java.lang.ref.SoftReference;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +53,8 @@ final class ServedTransaction {
     final long startNanos;
     private final LeaderServices leader;
     private long sequence;
-    private TransactionReply reply = TransactionReply.of(Status.NOT_LEADER, "");
+    /** The last reply, for a repeated request. Hundreds of transactions may each have had megabytes of rows. */
+    private SoftReference<@Nullable TransactionReply> lastReply = new SoftReference<>(null);
     private volatile boolean committing;
     /** The outcome of the COMMIT; null until the COMMIT has arrived. */
     private @Nullable CompletableFuture<TransactionReply> committed;
@@ -83,17 +85,25 @@ final class ServedTransaction {
         if (request.sequence() == sequence + 1 || again) {
             running = request;
             try {
-                reply = request.kind() == TransactionRequest.Kind.COMMIT ? commit(request) : run(request);
+                TransactionReply reply = request.kind() == TransactionRequest.Kind.COMMIT ? commit(request) : run(request);
+                lastReply = new SoftReference<>(reply);
                 sequence = request.sequence();
+                return reply;
             } finally {
                 usedNanos = leader.time().nanoTime();
                 running = null;
             }
         }
-        // A duplicate that the network delayed must not run after its successors. Nobody waits for its reply.
-        return request.sequence() == sequence
-                ? reply
-                : TransactionReply.of(Status.GONE, "its requests came out of order");
+        if (request.sequence() != sequence) {
+            // A duplicate that the network delayed must not run after its successors. Nobody waits for its reply.
+            return TransactionReply.of(Status.GONE, "its requests came out of order");
+        }
+        TransactionReply reply = lastReply.get();
+        if (reply != null) {
+            return reply;
+        }
+        live.close("an answer was lost, and the leader was short of memory to keep it");
+        return reply(Status.GONE, String.valueOf(live.endReason()));
     }
 
     private TransactionReply run(TransactionRequest request) {
