@@ -35,6 +35,7 @@ final class TransactionConnection {
     private final WriteGate gate;
     private @Nullable RowidInserts inserts;
     private @Nullable ObjLongConsumer<String> onRowWritten;
+    private boolean beganAsWriter;
     private volatile boolean broken;
 
     TransactionConnection(SqliteStateMachine machine) throws SQLException {
@@ -64,6 +65,11 @@ final class TransactionConnection {
     void begin(SessionValues session, boolean writes) throws SQLException {
         writer.settings().use(settings(session));
         writer.execute(writes ? "BEGIN IMMEDIATE" : "BEGIN");
+        beganAsWriter = writes;
+    }
+
+    boolean beganAsWriter() {
+        return beganAsWriter;
     }
 
     Settings settings(SessionValues session) {

@@ -22,6 +22,9 @@ final class TransactionConnections {
     /** Most recently used first. */
     private final Deque<Idle> idle = new ArrayDeque<>();
 
+    /** The connection that wrote last, kept for the next writer: its cache has the pages that writers need. */
+    private @Nullable TransactionConnection writer;
+
     private int lent;
     private volatile @Nullable String closedFor;
 
@@ -35,15 +38,19 @@ final class TransactionConnections {
      * @throws TransactionEndedException if the pool is closed
      */
     TransactionConnection begin(SessionValues session, boolean writes) throws SQLException, TransactionEndedException {
-        Idle found;
+        TransactionConnection connection;
         synchronized (this) {
             if (closedFor != null) {
                 throw new TransactionEndedException(closedFor);
             }
             lent++;
-            found = idle.pollFirst();
+            if (writes && writer != null) {
+                connection = writer;
+                writer = null;
+            } else {
+                connection = idle.isEmpty() ? null : idle.removeFirst().connection;
+            }
         }
-        TransactionConnection connection = found == null ? null : found.connection;
         try {
             if (connection != null && connection.isOutdated()) {
                 connection.close();
@@ -67,7 +74,11 @@ final class TransactionConnections {
         connection.rollback();
         synchronized (this) {
             if (closedFor == null && !connection.isOutdated()) {
-                idle.addFirst(new Idle(connection, System.nanoTime()));
+                if (writer == null && connection.beganAsWriter()) {
+                    writer = connection;
+                } else {
+                    idle.addFirst(new Idle(connection, System.nanoTime()));
+                }
                 lent--;
                 return;
             }
@@ -99,6 +110,10 @@ final class TransactionConnections {
         closedFor = reason;
         idle.forEach(one -> one.connection.close());
         idle.clear();
+        if (writer != null) {
+            writer.close();
+            writer = null;
+        }
     }
 
     /** Waits for the lent connections of a closed pool. Returns whether all are back. */

@@ -254,6 +254,7 @@ final class Transcript {
      * Runs all statements again, on a connection that has just begun to write. After a conflict the caller must roll
      * back, and SQLite may have done so already.
      *
+     * @param lastSqlIndex that of the connection's state; -1 if it is not known, or has other transactions' writes
      * @return null if every answer is the same
      */
     @Nullable
@@ -266,8 +267,10 @@ final class Transcript {
         WorkLimit limit = new WorkLimit(MAX_REPLAY);
         connection.stopWhen(limit);
         try {
+            // On the very state on which they were last checked, the reads can only give the same answers.
+            boolean sameState = lastSqlIndex >= 0 && lastSqlIndex == validAt;
             for (Step step : steps) {
-                conflict = replay(connection, step);
+                conflict = sameState && step.position < 0 ? null : replay(connection, step);
                 if (conflict != null) {
                     return conflict;
                 }

@@ -9,8 +9,8 @@ enum PlantedTransactionBug {
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     READS_ARE_NOT_REPEATED(
             "transaction/Transcript.java",
-            "conflict = replay(connection, step);",
-            "conflict = step.position < 0 ? null : replay(connection, step);",
+            "sameState && step.position < 0",
+            "step.position < 0",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     ANSWERS_ARE_COMPARED_BY_THE_RUNNING_HASH(
             "transaction/Transcript.java",
@@ -93,7 +93,7 @@ enum PlantedTransactionBug {
             "trigger -> false",
             "transaction.LoneTransactionTests#everyFormOfInsertAnswersAsInSqlite"),
     A_READ_OF_A_VIRTUAL_TABLE_MAY_WRITE(
-            "state/ReadOnlyQueries.java", "\"VOpen\"", "\"\"", "transaction.ResumeTests#aReadCannotWrite"),
+            "state/PlainQueries.java", "\"VOpen\"", "\"\"", "transaction.ResumeTests#aReadCannotWrite"),
     A_PLAN_THAT_DEPENDS_ON_THE_CLOCK_IS_KEPT(
             "state/StatementRunner.java",
             "functions.clockReads() == clockReads",
