@@ -31,7 +31,7 @@ class ConcurrentTransactionTests {
 
     @BeforeAll
     static void makeCluster() {
-        cluster = new LocalCluster(new ClusterFiles(directory, 4_000, "transactionIdleContendedMs = 1500\n"));
+        cluster = new LocalCluster(new ClusterFiles(directory, 30_000, "transactionIdleContendedMs = 1500\n"));
     }
 
     @BeforeEach

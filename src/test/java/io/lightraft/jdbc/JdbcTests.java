@@ -355,7 +355,7 @@ class JdbcTests {
 
     @Test
     void aTransactionThatIsTriedAgainWaitsForItsTurnToWrite() throws Exception {
-        String usuallyAlone = "SELECT count(*) FROM t WHERE v = 'tried again'";
+        String usuallyAlone = "SELECT count(*) FROM t WHERE v IN ('other', 'tried again')";
         connection.setAutoCommit(false);
         rows(connection, usuallyAlone);
         connection.commit();
