@@ -12,10 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,24 +53,17 @@ final class GroupCommit {
     private final Deque<Member> waiting = new ArrayDeque<>();
     /** Whether the write lock is requested, or a group is being checked. */
     private boolean active;
-    /** Whether the timer will look at the waiting members. */
-    private boolean delayed;
 
-    private final GroupPacing pacing = new GroupPacing();
-    private final IntSupplier open;
-    private final ScheduledExecutorService timer;
+    private final Pacing pacing;
     private volatile Confirmation confirmed = new Confirmation(0, 0);
 
-    /** @param open how many transactions are open */
     GroupCommit(
             Replicator<List<StatementResult>> replicator,
             SharedWriter writer,
             Supplier<GroupCheck> checks,
             TransactionStats stats,
-            IntSupplier open,
-            ScheduledExecutorService timer) {
-        this.open = open;
-        this.timer = timer;
+            Pacing pacing) {
+        this.pacing = pacing;
         this.replicator = replicator;
         this.writer = writer;
         this.checks = checks;
@@ -113,34 +103,13 @@ final class GroupCommit {
 
     /** Returns until when to wait for the lock, or null if no group begins now. */
     private synchronized @Nullable Deadline startGroup() {
-        if (active || waiting.isEmpty()) {
-            return null;
-        }
-        long delay =
-                pacing.delayNanos(waiting.size(), open.getAsInt(), System.nanoTime() - waiting.getFirst().sinceNanos);
-        if (delay > 0 && (delayed || startTimer(delay))) {
+        if (active
+                || waiting.isEmpty()
+                || !pacing.isDue(waiting.size(), waiting.getFirst().sinceNanos, this::requestLock)) {
             return null;
         }
         active = true;
         return waiting.getLast().deadline;
-    }
-
-    private boolean startTimer(long nanos) {
-        try {
-            timer.schedule(
-                    () -> {
-                        synchronized (this) {
-                            delayed = false;
-                        }
-                        requestLock();
-                    },
-                    nanos,
-                    TimeUnit.NANOSECONDS);
-            delayed = true;
-        } catch (RejectedExecutionException e) {
-            // The node is stopping, and the members will learn that.
-        }
-        return delayed;
     }
 
     private void refused(@Nullable Throwable failure) {
@@ -203,7 +172,7 @@ final class GroupCommit {
         results.get(0).thenRun(() -> {
             confirmed = new Confirmation(lock.term(), appendedNanos);
             synchronized (this) {
-                pacing.applied(group.size(), System.nanoTime() - appendedNanos);
+                pacing.completed(group.size(), System.nanoTime() - appendedNanos);
             }
         });
         for (int i = 0; i < group.size(); i++) {

@@ -18,6 +18,7 @@ record LeaderServices(
         Replicator<List<StatementResult>> replicator,
         SharedWriter writer,
         GroupCommit groups,
+        ReadPoints readPoints,
         TransactionStats stats,
         TransactionTime time,
         Executor appenders,

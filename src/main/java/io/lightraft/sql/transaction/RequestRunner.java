@@ -354,7 +354,11 @@ final class RequestRunner {
         if (!fresh) {
             waiting = true;
             try {
-                await(leads ? leader.replicator().awaitCommitted(deadline.remaining()) : freshness(deadline), deadline);
+                await(
+                        leads
+                                ? leader.replicator().awaitCommitted(deadline.remaining())
+                                : leader.readPoints().await(deadline),
+                        deadline);
                 fresh = true;
             } finally {
                 endWait();

@@ -55,6 +55,7 @@ final class ServedTransaction {
     private long sequence;
     /** The last reply, for a repeated request. Hundreds of transactions may each have had megabytes of rows. */
     private SoftReference<@Nullable TransactionReply> lastReply = new SoftReference<>(null);
+
     private volatile boolean committing;
     /** The outcome of the COMMIT; null until the COMMIT has arrived. */
     private @Nullable CompletableFuture<TransactionReply> committed;
@@ -85,7 +86,8 @@ final class ServedTransaction {
         if (request.sequence() == sequence + 1 || again) {
             running = request;
             try {
-                TransactionReply reply = request.kind() == TransactionRequest.Kind.COMMIT ? commit(request) : run(request);
+                TransactionReply reply =
+                        request.kind() == TransactionRequest.Kind.COMMIT ? commit(request) : run(request);
                 lastReply = new SoftReference<>(reply);
                 sequence = request.sequence();
                 return reply;

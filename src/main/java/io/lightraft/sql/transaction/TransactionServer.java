@@ -126,7 +126,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         services = new LeaderServices(
                 replicator,
                 writer,
-                new GroupCommit(replicator, writer, checks, stats, openCount::get, clock),
+                new GroupCommit(replicator, writer, checks, stats, new Pacing(openCount::get, clock)),
+                new ReadPoints(replicator, new Pacing(openCount::get, clock)),
                 stats,
                 time,
                 appenders,

@@ -1,0 +1,41 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class PacingTests {
+
+    private static final long MILLISECOND = 1_000_000;
+
+    private int open = 30;
+    private final Pacing pacing = new Pacing(() -> open, null);
+
+    @Test
+    void aLoneCommitNeverWaitsHoweverManyTransactionsAreIdle() {
+        open = 256;
+        assertThat(pacing.delayNanos(1, 0)).isZero();
+        pacing.completed(1, 2 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0)).isZero();
+    }
+
+    @Test
+    void underLoadARoundWaitsForAThirdOfTheOpenTransactions() {
+        pacing.completed(8, 2 * MILLISECOND);
+
+        assertThat(pacing.delayNanos(9, 0)).isPositive();
+        assertThat(pacing.delayNanos(10, 0)).isZero();
+        open = 5;
+        assertThat(pacing.delayNanos(1, 0)).isZero();
+    }
+
+    @Test
+    void theWaitIsLimitedByTheTimeThatACommitTakes() {
+        pacing.completed(8, 2 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, MILLISECOND)).isEqualTo(5 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 7 * MILLISECOND)).isZero();
+
+        pacing.completed(8, 5_000 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0)).isEqualTo(30 * MILLISECOND);
+    }
+}
