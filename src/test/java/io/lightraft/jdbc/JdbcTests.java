@@ -369,8 +369,10 @@ class JdbcTests {
 
             rows(connection, usuallyAlone);
             others.setQueryTimeout(1);
-            assertThatThrownBy(() -> others.executeUpdate("INSERT INTO t(v) VALUES('too early')"))
-                    .isInstanceOf(SQLException.class);
+            // On this thread it would be a nested write, for which the driver releases the lock.
+            FutureTask<Integer> early = new FutureTask<>(() -> others.executeUpdate("INSERT INTO t(v) VALUES('too early')"));
+            new Thread(early).start();
+            assertThatThrownBy(early::get).hasCauseInstanceOf(SQLException.class);
             insert("a");
             connection.commit();
         }
