@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Confined to the apply worker.
  */
 final class BatchApplier {
+
+    private static final Set<String> DEFINITIONS = Set.of("CREATE", "ALTER", "DROP");
 
     private final OpenDatabase database;
     private final EntryRunner entries;
@@ -76,8 +79,9 @@ final class BatchApplier {
             }
             if (alone) {
                 DecodedEntry whole = entries.assemble(work);
+                long schemaVersion = schemaVersion(whole);
                 apply(List.of(whole), results);
-                afterOwnTransaction(whole);
+                afterOwnTransaction(whole, schemaVersion);
             } else {
                 together.add(work);
             }
@@ -132,7 +136,19 @@ final class BatchApplier {
                 || CommandExecutor.OF_SAVEPOINTS.contains(head.verb());
     }
 
-    private void afterOwnTransaction(DecodedEntry work) throws SQLException {
+    /** Returns the schema's version, or -1 unless it shows all that the entry can change for other connections. */
+    private long schemaVersion(DecodedEntry work) throws SQLException {
+        List<String> verbs = work.heads().stream()
+                .filter(head -> head.changesSchema() || head.verb().equals("PRAGMA"))
+                .map(SqlHead::verb)
+                .toList();
+        return !verbs.isEmpty() && DEFINITIONS.containsAll(verbs)
+                ? database.writer().number("PRAGMA main.schema_version")
+                : -1;
+    }
+
+    /** @param schemaVersion before the entry */
+    private void afterOwnTransaction(DecodedEntry work, long schemaVersion) throws SQLException {
         Command command = work.command();
         if (command instanceof Command.HashContent) {
             hashes.hashContent();
@@ -149,7 +165,8 @@ final class BatchApplier {
         } else if (changedSchema || database.executor().hasChangedSetting()) {
             database.readSchemaAnew();
         }
-        if (changedCluster || changedSchema) {
+        // The version stays after TEMP objects, and after CREATE TABLE IF NOT EXISTS for a table that exists.
+        if (changedCluster || changedSchema && (schemaVersion < 0 || schemaVersion != schemaVersion(work))) {
             gate.nextGeneration(); // every concurrent transaction that has written conflicts
         }
     }

@@ -93,6 +93,17 @@ class ResumeTests {
     }
 
     @Test
+    void aDefinitionThatLeavesTheSchemaAsItIsIsNoConflict() {
+        for (String sql :
+                List.of("CREATE TABLE IF NOT EXISTS t(x)", "DROP TABLE IF EXISTS absent", "CREATE TEMP TABLE s(x)")) {
+            Client client = leader.client("BEGIN CONCURRENT", WRITE);
+            leader.client("BEGIN", sql, "COMMIT");
+
+            assertThat(client.commit()).as(sql).isEqualTo(Answer.OK);
+        }
+    }
+
+    @Test
     void aSettingInAnotherTransactionIsNoConflict() {
         for (String setting : List.of("defer_foreign_keys", "case_sensitive_like")) {
             Client client = leader.client("BEGIN CONCURRENT", WRITE);
