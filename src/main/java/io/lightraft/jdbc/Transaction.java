@@ -41,6 +41,9 @@ final class Transaction {
     private boolean keepsLock;
 
     private boolean mayHoldLock;
+    /** Whether a concurrent transaction has written since it last released the lock. Some writes take it. */
+    private boolean mayHaveEscalated;
+
     private boolean ranForUpdate;
     private @Nullable Runnable endTurn;
     private boolean isSavepoint;
@@ -77,7 +80,7 @@ final class Transaction {
 
     /** Whether the transaction may hold the write lock, and is allowed to release it to resolve a deadlock. */
     boolean mayReleaseLock() {
-        return mayHoldLock() && !keepsLock;
+        return state == State.OPEN && (mayHoldLock || mayHaveEscalated) && !keepsLock;
     }
 
     /** Whether a transaction of this kind has deadlocked before. */
@@ -89,6 +92,7 @@ final class Transaction {
     void becameConcurrent() {
         mode = BeginMode.CONCURRENT;
         mayHoldLock = false;
+        mayHaveEscalated = false;
         if (choice != null) {
             choice.kind.markNesting(ranForUpdate);
         }
@@ -106,6 +110,7 @@ final class Transaction {
         timed = newChoice != null;
         mayHoldLock = mode == BeginMode.IMMEDIATE;
         ranForUpdate = false;
+        mayHaveEscalated = false;
         keepsLock = mayHoldLock && newChoice == null;
         wrote = first != SqlKind.READ && first != SqlKind.SAVEPOINT;
         readNanos = System.nanoTime();
@@ -131,6 +136,7 @@ final class Transaction {
             nanosToWrite = nanosToWrite < 0 ? System.nanoTime() - readNanos : nanosToWrite;
             wrote = true;
             ranForUpdate |= kind == SqlKind.LOCKING_READ;
+            mayHaveEscalated |= mode == BeginMode.CONCURRENT;
             mayHoldLock |= mode == BeginMode.DEFERRED || mode == BeginMode.CONCURRENT && kind == SqlKind.LOCKING_READ;
         }
     }

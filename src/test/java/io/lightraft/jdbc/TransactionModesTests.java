@@ -217,6 +217,8 @@ class TransactionModesTests {
         "deferred, UPDATE account SET n = 5",
         "concurrent, SELECT n FROM account",
         "concurrent, UPDATE account SET n = 5",
+        "concurrent, INSERT OR IGNORE INTO account(n) SELECT 1 WHERE 0", // takes the lock, as SQLite would choose
+        // rowids
         "concurrent, SELECT n FROM account FOR UPDATE"
     })
     void nestedWritesCommitIndependentlyOfTheOuterTransaction(String begin, String first) throws Exception {
