@@ -158,6 +158,14 @@ class ConcurrentTransactionTests {
     }
 
     @Test
+    void explainShowsThePlanOfALockingReadWithoutLocking() throws IOException {
+        a.ask("BEGIN");
+
+        assertThat(a.ask("EXPLAIN QUERY PLAN SELECT v FROM t FOR UPDATE")).contains("SCAN t");
+        assertThat(isLocked()).isFalse();
+    }
+
+    @Test
     void forUpdateIsAPlainReadOutsideATransactionAndRefusedInAReadOnlyOne() throws IOException {
         assertThat(a.ask("SELECT v FROM t WHERE id = 1 FOR UPDATE")).contains("10");
         a.ask("BEGIN READONLY");

@@ -24,7 +24,8 @@ public record LockingClause(String rest, Lock lock) {
     private static final List<String> BEFORE_NAME = List.of("SELECT", "DISTINCT", "ALL", "FROM", "JOIN");
 
     static LockingClause of(String sql, SqlHead head) {
-        if (!head.verb().equals("SELECT") && !(head.countsRows() && AsciiCase.contains(sql, "select"))
+        boolean explains = head.verb().equals("EXPLAIN");
+        if (!head.verb().equals("SELECT") && !((head.countsRows() || explains) && AsciiCase.contains(sql, "select"))
                 || !AsciiCase.contains(sql, "for")) {
             return new LockingClause(sql, Lock.NONE);
         }
@@ -41,7 +42,7 @@ public record LockingClause(String rest, Lock lock) {
                 lock = last.isWord("NOWAIT") ? Lock.NOWAIT : Lock.WAIT;
             }
         }
-        return new LockingClause(rest.append(sql, copied, sql.length()).toString(), lock);
+        return new LockingClause(rest.append(sql, copied, sql.length()).toString(), explains ? Lock.NONE : lock);
     }
 
     private static boolean isName(Token before) {
