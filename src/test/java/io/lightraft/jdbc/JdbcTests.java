@@ -370,7 +370,8 @@ class JdbcTests {
             rows(connection, usuallyAlone);
             others.setQueryTimeout(1);
             // On this thread it would be a nested write, for which the driver releases the lock.
-            FutureTask<Integer> early = new FutureTask<>(() -> others.executeUpdate("INSERT INTO t(v) VALUES('too early')"));
+            FutureTask<Integer> early =
+                    new FutureTask<>(() -> others.executeUpdate("INSERT INTO t(v) VALUES('too early')"));
             new Thread(early).start();
             assertThatThrownBy(early::get).hasCauseInstanceOf(SQLException.class);
             insert("a");

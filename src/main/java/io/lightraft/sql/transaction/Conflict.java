@@ -29,7 +29,10 @@ record Conflict(String cause, String statement) {
     }
 
     static Conflict ofRowid(String table) {
-        return new Conflict("another write has taken a rowid that was reserved in " + Token.quoted(table), "");
+        return new Conflict(
+                "another write has taken a rowid that was reserved in " + Token.quoted(table)
+                        + " (an INSERT outside a transaction doesn't skip reserved rowids)",
+                "");
     }
 
     /** The failure of a deferred transaction, which keeps its snapshot. */
