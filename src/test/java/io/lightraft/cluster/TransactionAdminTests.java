@@ -239,7 +239,8 @@ class TransactionAdminTests {
         assertThat(first.count()).isEqualTo(2);
         assertThat(metric("statement_conflicts_total{statement=\"" + first.id() + "\"}"))
                 .isEqualTo(2);
-        assertThat(metric("conflicts_total")).isEqualTo(report().conflicts().count());
+        assertThat(metric("conflicts_total"))
+                .isEqualTo((double) report().conflicts().count());
     }
 
     /** Runs last, as it uses up the metric's labels. */
