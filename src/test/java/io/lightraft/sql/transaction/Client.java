@@ -26,7 +26,7 @@ final class Client {
         this.database = database;
     }
 
-    /** Sets how long its statements wait for others. */
+    /** Sets how long its statements may take, a COMMIT that is under way included. */
     Client waitAtMost(Duration newTimeout) {
         timeout = newTimeout;
         return this;
@@ -39,7 +39,7 @@ final class Client {
     String ask(Statement statement) {
         Answer answer = new Answer();
         try {
-            database.run(session, statement, new ReadOptions(ReadLevel.LINEARIZABLE, null, timeout, false), answer);
+            database.run(session, statement, new ReadOptions(ReadLevel.LINEARIZABLE, null, timeout), answer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
