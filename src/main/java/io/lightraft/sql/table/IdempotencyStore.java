@@ -251,18 +251,30 @@ public final class IdempotencyStore {
                 encoded == null ? summary(results, atomic) : null);
         if (table.equals(SHORT_LIVED)) {
             // Delete up to two per insert, so that the table shrinks again after a burst.
-            writer.execute(
-                    "DELETE FROM _lightraft_recent_keys WHERE number IN"
-                            + " (SELECT number FROM _lightraft_recent_keys ORDER BY number LIMIT 2)"
-                            + " AND (number <= ? OR number <= ? AND clock_millis <= ?)",
-                    number - MAX_SHORT_LIVED,
-                    number - MIN_SHORT_LIVED,
-                    logClockMillis - SHORT_LIFETIME_MILLIS);
+            if (forgetOldest(number, logClockMillis)) {
+                forgetOldest(number, logClockMillis);
+            }
         } else {
             writer.execute(
                     "DELETE FROM " + table + " WHERE number <= ?",
                     number - (key.isOfTransaction() ? MAX_TRANSACTIONS : maxKeys));
         }
+    }
+
+    /** Deletes the oldest short-lived key if it has expired. This needs no temporary table, unlike one DELETE of several. */
+    private boolean forgetOldest(long newest, long logClockMillis) throws SQLException {
+        long expired = newest <= MIN_SHORT_LIVED
+                ? 0
+                : writer.number(
+                        "SELECT number FROM _lightraft_recent_keys WHERE number = (SELECT min(number) FROM _lightraft_recent_keys)"
+                                + " AND (number <= ? OR number <= ? AND clock_millis <= ?)",
+                        newest - MAX_SHORT_LIVED,
+                        newest - MIN_SHORT_LIVED,
+                        logClockMillis - SHORT_LIFETIME_MILLIS);
+        if (expired > 0) {
+            writer.execute("DELETE FROM _lightraft_recent_keys WHERE number = ?", expired);
+        }
+        return expired > 0;
     }
 
     private static String summary(List<StatementResult> results, boolean atomic) {
