@@ -1,0 +1,57 @@
+package io.lightraft.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.config.ClusterConfig;
+import io.lightraft.config.ConfigFile;
+import io.lightraft.config.NodePattern;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
+
+/** Checks the example files that users start from. {@link KubernetesIT} runs one of them. */
+class ExampleTests {
+
+    private static final Path COMPOSE = Path.of("src/server/main/dist/compose");
+
+    @Test
+    void thePodsHaveTheNamesAndPortsOfTheNodes(@TempDir Path directory) throws Exception {
+        Example example = new Example();
+        ClusterConfig cluster =
+                ConfigFile.load(example.prepare(directory.resolve("config"), directory.resolve("data")));
+
+        assertThat(cluster.nodes()).hasSize((int) example.statefulSet("replicas"));
+        assertThat(cluster.members())
+                .allMatch(node -> node.rpcAddress()
+                        .equals("lightraft-" + node.nodeId() + "." + example.statefulSet("serviceName") + ":56453"));
+        List<?> ports = (List<?>) example.container("ports");
+        assertThat(ports)
+                .extracting(port -> (Object) ((Map<?, ?>) port).get("containerPort"))
+                .containsExactly(
+                        cluster.nodes().get(0).http().port(),
+                        cluster.nodes().get(0).client().port(),
+                        cluster.nodes().get(0).rpc().port());
+    }
+
+    @Test
+    void eachContainerOfComposeHasTheNameOfANode() throws Exception {
+        ClusterConfig cluster = ConfigFile.load(COMPOSE.resolve("lightraft.toml"));
+        NodePattern pattern = cluster.pattern();
+        assertThat(pattern).isNotNull();
+        Map<?, ?> services;
+        try (Reader file = Files.newBufferedReader(COMPOSE.resolve("compose.yaml"))) {
+            services = (Map<?, ?>) ((Map<?, ?>) new Yaml().load(file)).get("services");
+        }
+
+        assertThat(services).hasSize(cluster.nodes().size());
+        services.forEach((name, service) -> {
+            assertThat(((Map<?, ?>) service).get("hostname")).isEqualTo(name);
+            assertThat(cluster.nodes()).contains(pattern.ofMachine(String.valueOf(name)));
+        });
+    }
+}

@@ -1,0 +1,98 @@
+package io.lightraft.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.app.NodeOptions.Port;
+import io.lightraft.config.StartupException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests an application's properties, and the messages about mistakes in them. */
+class LightraftPropertiesTests {
+
+    private static EmbeddedCluster cluster(Map<String, String> properties) {
+        LightraftProperties bound = new Binder(new MapConfigurationPropertySource(properties))
+                .bindOrCreate("lightraft", LightraftProperties.class);
+        return EmbeddedCluster.of(bound);
+    }
+
+    private static void assertRefused(String words, Map<String, String> properties) {
+        assertThatThrownBy(() -> cluster(properties))
+                .isInstanceOf(StartupException.class)
+                .hasMessageContaining(words);
+    }
+
+    @Test
+    void withoutAPropertyThereIsOneNodeAndNoPort() {
+        EmbeddedCluster alone = cluster(Map.of());
+
+        assertThat(alone.ports()).isEmpty();
+        assertThat(alone.config().driver().database(0)).isEqualTo(Path.of("data/lightraft-0.sqlite"));
+        assertThat(alone.own().member().rpcAddress()).isEmpty();
+    }
+
+    @Test
+    void aHostsNameSaysWhichNodeItIs() {
+        String nodes = "shop-0.shop:7000,shop-1.shop:7000,shop-2.shop:7000";
+
+        EmbeddedCluster pod =
+                cluster(Map.of("lightraft.nodes", nodes, "lightraft.node", "shop-1", "lightraft.secret-file", "s"));
+
+        assertThat(pod.own().index()).isOne();
+        assertThat(pod.own().member().rpcAddress()).isEqualTo("shop-1.shop:7000");
+        assertThat(pod.ports()).containsExactly(Port.RPC);
+    }
+
+    @Test
+    void portsForPeopleAreOpenToThisMachineAloneWithoutAPassword() {
+        assertThat(cluster(Map.of("lightraft.http-port", "4001")).own().http().isLoopback())
+                .isTrue();
+        assertThat(cluster(Map.of("lightraft.http-port", "4001", "lightraft.admin-password-file", "p"))
+                        .own()
+                        .http()
+                        .isWildcard())
+                .isTrue();
+    }
+
+    @Test
+    void aMistakeIsToldWithTheNameOfItsProperty() {
+        assertRefused("lightraft.nodes: \"app\" has no port", Map.of("lightraft.nodes", "app"));
+        assertRefused("twice", Map.of("lightraft.nodes", "localhost:1,localhost:1", "lightraft.node", "0"));
+        assertRefused(
+                "lightraft.node is 2", Map.of("lightraft.nodes", "localhost:1,localhost:2", "lightraft.node", "2"));
+        assertRefused("Set lightraft.node", Map.of("lightraft.nodes", "a:1,b:1", "lightraft.node", "c"));
+        assertRefused("lightraft.secret-file", Map.of("lightraft.nodes", "a:1,b:1", "lightraft.node", "0"));
+        assertRefused("there is no lightraft.nodes", Map.of("lightraft.node", "1"));
+        assertRefused("lightraft.http-port is 99999", Map.of("lightraft.http-port", "99999"));
+        assertRefused("lightraft.nc-port is -1", Map.of("lightraft.nc-port", "-1"));
+    }
+
+    @Test
+    void toolsKnowEveryProperty() throws IOException {
+        JsonNode metadata = new JsonMapper()
+                .readTree(Files.readString(
+                        Path.of("src/starter/main/resources/META-INF/spring-configuration-metadata.json")));
+        List<String> described = new ArrayList<>();
+        metadata.get("properties")
+                .forEach(property -> described.add(property.get("name").asString()));
+
+        List<String> known = new ArrayList<>(List.of("lightraft.enabled", "lightraft.jdbc.begin"));
+        Arrays.stream(LightraftProperties.class.getRecordComponents())
+                .map(component ->
+                        component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT))
+                .forEach(name -> known.add("lightraft." + name));
+        assertThat(described).containsExactlyInAnyOrderElementsOf(known);
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.lightraft.advice;
-
-import org.jspecify.annotations.NullMarked;

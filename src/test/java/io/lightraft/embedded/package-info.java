@@ -1,4 +1,0 @@
-@NullMarked
-package io.lightraft.embedded;
-
-import org.jspecify.annotations.NullMarked;
