@@ -36,35 +36,29 @@ class ArchitectureTests {
     private static final String PROJECT = "io.lightraft";
     private static final String ROOT = PROJECT + ".";
 
-    /** Packages that every other package may use, except the Raft core, which gives no advice and has its own ids. */
-    private static final Set<String> COMMON = Set.of("advice", "id");
-
-    private static final Set<String> KNOW_NO_COMMON = Set.of("raft", "id");
-
     /** For each package and its subpackages, the other packages that they may depend on. */
     private static final Map<String, Set<String>> KNOWN = Map.ofEntries(
-            entry("advice", Set.of("id")),
-            entry("id", Set.of()),
             entry("raft", Set.of()),
-            entry("tls", Set.of()),
-            entry("tomcat", Set.of()),
-            entry("storage", Set.of("raft")),
-            entry("transport", Set.of("raft", "tls", "tomcat")),
-            entry("node", Set.of("raft", "storage", "transport")),
-            entry("sql", Set.of("node", "raft")), // Raft only for the membership that the api carries
-            entry("backup", Set.of("node", "raft", "sql", "storage")),
-            entry("server", Set.of("node", "tls")),
-            entry("server.access", Set.of("node", "sql")),
-            entry("server.tcp", Set.of("node", "sql", "server", "server.access", "tls")),
-            entry("server.http", Set.of("node", "sql", "server", "server.access", "tls", "tomcat")),
-            entry("server.hrana", Set.of("node", "sql", "server", "server.access")),
-            entry("server.console", Set.of("node", "sql", "server.access")),
-            entry("server.admin", Set.of("node", "sql", "backup", "server", "server.access", "server.console")),
             entry("jdbc", Set.of()),
-            entry("config", Set.of("node", "sql", "tls", "backup")));
+            entry("common", Set.of()),
+            entry("node.storage", Set.of("common", "raft")),
+            entry("node.transport", Set.of("common", "raft")),
+            entry("node", Set.of("common", "raft", "node.storage", "node.transport")),
+            entry("sql", Set.of("common", "node", "raft")), // Raft only for the membership that the api carries
+            entry("backup", Set.of("common", "node", "node.storage", "raft", "sql")),
+            entry("server", Set.of("common", "node")),
+            entry("server.access", Set.of("common", "node", "sql")),
+            entry("server.tcp", Set.of("common", "node", "sql", "backup", "server", "server.access")),
+            entry("server.http", Set.of("common", "node", "sql", "backup", "server", "server.access")),
+            entry("server.hrana", Set.of("common", "node", "sql", "server", "server.access")),
+            entry("server.console", Set.of("common", "node", "sql", "server.access")),
+            entry(
+                    "server.admin",
+                    Set.of("common", "node", "sql", "backup", "server", "server.access", "server.console")),
+            entry("app.config", Set.of("common", "node", "sql", "backup")));
 
     /** The packages that assemble the others, and so may depend on all of them. */
-    private static final Set<String> KNOW_ALL = Set.of("", "app", "embedded");
+    private static final Set<String> KNOW_ALL = Set.of("", "app", "cli", "embedded");
 
     @ArchTest
     static final ArchRule packagesKnowOnlyThoseBelowThem = classes()
@@ -85,7 +79,6 @@ class ArchitectureTests {
                         String other = part(dependency.getTargetClass());
                         if (dependency.getTargetClass().getPackageName().startsWith(PROJECT)
                                 && !other.equals(subject)
-                                && (!COMMON.contains(other) || KNOW_NO_COMMON.contains(subject))
                                 && !known.contains(other)) {
                             events.add(violated(type, dependency.getDescription()));
                         }
@@ -100,7 +93,7 @@ class ArchitectureTests {
     private static String part(JavaClass type) {
         String name = type.getPackageName()
                 .substring(Math.min(ROOT.length(), type.getPackageName().length()));
-        int depth = name.startsWith("server.") ? 2 : 1;
+        int depth = name.matches("server\\..*|node\\.(storage|transport).*|app\\.config") ? 2 : 1;
         return Stream.of(name.split("\\.")).limit(depth).collect(Collectors.joining("."));
     }
 
@@ -121,12 +114,12 @@ class ArchitectureTests {
             .definedBy(ROOT + "sql.text")
             .layer("function")
             .definedBy(ROOT + "sql.function")
-            .layer("file")
-            .definedBy(ROOT + "sql.file")
+            .layer("connection")
+            .definedBy(ROOT + "sql.connection")
             .layer("table")
             .definedBy(ROOT + "sql.table")
-            .layer("state")
-            .definedBy(ROOT + "sql.state")
+            .layer("apply")
+            .definedBy(ROOT + "sql.apply")
             .layer("rowid")
             .definedBy(ROOT + "sql.rowid")
             .layer("transaction")
@@ -137,10 +130,6 @@ class ArchitectureTests {
             .definedBy(ROOT + "sql.activity")
             .layer("sessions")
             .definedBy(ROOT + "sql", ROOT + "sql.api")
-            .layer("backup")
-            .definedBy(ROOT + "sql.backup")
-            .whereLayer("backup")
-            .mayNotBeAccessedByAnyLayer()
             .whereLayer("command")
             .mayNotAccessAnyLayer()
             .whereLayer("text")
@@ -151,25 +140,25 @@ class ArchitectureTests {
             .mayOnlyAccessLayers("latency")
             .whereLayer("function")
             .mayOnlyAccessLayers("command")
-            .whereLayer("file")
+            .whereLayer("connection")
             .mayOnlyAccessLayers("command", "text", "function")
             .whereLayer("table")
-            .mayOnlyAccessLayers("command", "file")
-            .whereLayer("state")
-            .mayOnlyAccessLayers("command", "text", "function", "file", "table")
+            .mayOnlyAccessLayers("command", "connection")
+            .whereLayer("apply")
+            .mayOnlyAccessLayers("command", "text", "function", "connection", "table")
             .whereLayer("rowid")
-            .mayOnlyAccessLayers("command", "text", "file", "state")
+            .mayOnlyAccessLayers("command", "text", "connection", "apply")
             .whereLayer("transaction")
-            .mayOnlyAccessLayers("command", "text", "file", "table", "state", "rowid", "latency", "activity");
+            .mayOnlyAccessLayers("command", "text", "connection", "table", "apply", "rowid", "latency", "activity");
 
     /** A backup must be reachable without a node, for example after all nodes were lost. */
     @ArchTest
     static final ArchRule placesOfBackupsKnowNothingOfOurs = noClasses()
             .that()
-            .resideInAPackage(ROOT + "backup.place..")
+            .resideInAPackage(ROOT + "backup.store..")
             .should()
             .dependOnClassesThat(
-                    resideInAPackage("io.lightraft..").and(resideOutsideOfPackage(ROOT + "backup.place..")));
+                    resideInAPackage("io.lightraft..").and(resideOutsideOfPackage(ROOT + "backup.store..")));
 
     /** The Raft core uses no clock, thread, logger, I/O or framework, so the same inputs give the same outputs. */
     @ArchTest
@@ -239,7 +228,7 @@ class ArchitectureTests {
     static final ArchRule nodesWithinAProcessShareNoState = noFields()
             .that()
             .areDeclaredInClassesThat()
-            .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "tomcat")
+            .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "common.tomcat")
             .should()
             .beStatic()
             .andShould(have(describe(
@@ -278,7 +267,12 @@ class ArchitectureTests {
     @ArchTest
     static final ArchRule onlySqlStorageAndTheDriverUseJdbc = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "sql..", ROOT + "storage..", ROOT + "jdbc..", ROOT + "embedded..")
+            .resideOutsideOfPackages(
+                    ROOT + "sql..",
+                    ROOT + "backup.dump..",
+                    ROOT + "node.storage..",
+                    ROOT + "jdbc..",
+                    ROOT + "embedded..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("java.sql..", "javax.sql..", "org.sqlite..", "org.springframework.jdbc..")
@@ -287,7 +281,7 @@ class ArchitectureTests {
     @ArchTest
     static final ArchRule onlyTransportAndPlacesOfBackupsUseOkHttp = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "transport..", ROOT + "tls", ROOT + "backup.place..")
+            .resideOutsideOfPackages(ROOT + "node.transport..", ROOT + "common.tls", ROOT + "backup.store..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("okhttp3..", "okio..", "kotlin..")

@@ -110,7 +110,7 @@ class DocumentationTests {
     void everyKeyOfTheConfigurationFileIsDescribed(String block) throws Exception {
         String page = Files.readString(Path.of("docs/configuration.md"));
 
-        assertThat(Class.forName("io.lightraft.config." + block).getRecordComponents())
+        assertThat(Class.forName("io.lightraft.app.config." + block).getRecordComponents())
                 .extracting(RecordComponent::getName)
                 .allSatisfy(key -> assertThat(page).containsPattern("[` ]" + key + "`"));
     }

@@ -1,13 +1,13 @@
 package io.lightraft;
 
-import io.lightraft.app.TrainingRun;
-import io.lightraft.app.archive.BackupsCommand;
-import io.lightraft.app.archive.RestoreCommand;
-import io.lightraft.app.offline.RecoverCommand;
-import io.lightraft.app.offline.SkipCommand;
-import io.lightraft.app.remote.BackupCommand;
-import io.lightraft.app.remote.LoadCommand;
-import io.lightraft.app.start.StartOptions;
+import io.lightraft.cli.TrainingRun;
+import io.lightraft.cli.backup.BackupsCommand;
+import io.lightraft.cli.backup.RestoreCommand;
+import io.lightraft.cli.command.StartOptions;
+import io.lightraft.cli.offline.RecoverCommand;
+import io.lightraft.cli.offline.SkipCommand;
+import io.lightraft.cli.remote.BackupCommand;
+import io.lightraft.cli.remote.LoadCommand;
 
 /** What {@code --help} prints. */
 final class Usage {

@@ -1,14 +1,14 @@
 package io.lightraft.app;
 
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.NodeConfig;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.common.tls.Tls;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Users;
 import io.lightraft.sql.Database;
-import io.lightraft.sql.state.SqliteStateMachine;
-import io.lightraft.tls.Tls;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;

@@ -1,18 +1,18 @@
 package io.lightraft.app;
 
-import io.lightraft.backup.place.Places;
-import io.lightraft.backup.place.api.Place;
+import io.lightraft.app.config.BackupConfig;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.app.config.StartupException;
 import io.lightraft.backup.save.BackupOptions;
 import io.lightraft.backup.save.ContinuousBackup;
-import io.lightraft.config.BackupConfig;
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.NodeConfig;
-import io.lightraft.config.StartupException;
+import io.lightraft.backup.store.Places;
+import io.lightraft.backup.store.api.Place;
 import io.lightraft.node.Replica;
+import io.lightraft.node.storage.DurableLog;
+import io.lightraft.node.transport.HttpTransport;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.state.SqliteStateMachine;
-import io.lightraft.storage.DurableLog;
-import io.lightraft.transport.HttpTransport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.lightraft.app;
 
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.DaemonThreads;
-import io.lightraft.node.api.RepeatedTask;
-import io.lightraft.tls.Tls;
-import io.lightraft.tls.Validity;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.RepeatedTask;
+import io.lightraft.common.tls.Tls;
+import io.lightraft.common.tls.Validity;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -1,7 +1,12 @@
 package io.lightraft.app;
 
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.NodeConfig;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.backup.dump.Backups;
+import io.lightraft.backup.dump.DiskSpaceOnNodes;
+import io.lightraft.backup.dump.DiskSpaceOnNodes.Disk;
+import io.lightraft.backup.dump.Loads;
+import io.lightraft.common.tls.Tls;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.server.BodyReader;
@@ -19,12 +24,7 @@ import io.lightraft.server.http.BrowserGuard;
 import io.lightraft.server.http.HttpApi;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.sql.Database;
-import io.lightraft.sql.backup.Backups;
-import io.lightraft.sql.backup.DiskSpaceOnNodes;
-import io.lightraft.sql.backup.DiskSpaceOnNodes.Disk;
-import io.lightraft.sql.backup.Loads;
-import io.lightraft.sql.state.SqliteStateMachine;
-import io.lightraft.tls.Tls;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,9 @@
 package io.lightraft.app;
 
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.Limits;
-import io.lightraft.config.NodeConfig;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.Limits;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.common.tls.Tls;
 import io.lightraft.node.Replica;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
@@ -10,7 +11,6 @@ import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.server.tcp.QueryListenerOptions;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.tls.Tls;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

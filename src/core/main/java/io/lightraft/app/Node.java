@@ -1,11 +1,11 @@
 package io.lightraft.app;
 
 import io.lightraft.app.NodeOptions.Port;
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.NodeConfig;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.NodeConfig;
 import io.lightraft.server.RequestMemory;
-import io.lightraft.sql.file.NativeLibrary;
-import io.lightraft.sql.file.SqliteVersion;
+import io.lightraft.sql.connection.NativeLibrary;
+import io.lightraft.sql.connection.SqliteVersion;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -96,7 +96,7 @@ public final class Node {
         return running == null ? null : running.getBeanProvider(type).getIfAvailable();
     }
 
-    ConfigurableApplicationContext context() {
+    public ConfigurableApplicationContext context() {
         ConfigurableApplicationContext running = context;
         if (running == null) {
             throw new IllegalStateException("node " + config.index() + " does not run");

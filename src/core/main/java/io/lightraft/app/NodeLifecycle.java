@@ -2,12 +2,12 @@ package io.lightraft.app;
 
 import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.node.Replica;
+import io.lightraft.node.transport.HttpTransport;
+import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.transaction.TransactionServer;
-import io.lightraft.transport.HttpTransport;
-import io.lightraft.transport.RpcListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.lightraft.app;
 
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.NodeConfig;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.common.tls.Tls;
 import io.lightraft.node.Replica;
-import io.lightraft.sql.state.SqliteStateMachine;
-import io.lightraft.storage.DurableLog;
-import io.lightraft.tls.Tls;
-import io.lightraft.transport.HttpTransport;
-import io.lightraft.transport.peer.Lineage;
-import io.lightraft.transport.peer.TransportConfig;
+import io.lightraft.node.storage.DurableLog;
+import io.lightraft.node.transport.HttpTransport;
+import io.lightraft.node.transport.peer.Lineage;
+import io.lightraft.node.transport.peer.TransportConfig;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;

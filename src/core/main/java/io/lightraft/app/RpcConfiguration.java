@@ -1,14 +1,14 @@
 package io.lightraft.app;
 
+import io.lightraft.app.config.NodeConfig;
 import io.lightraft.backup.save.ContinuousBackup;
-import io.lightraft.config.NodeConfig;
 import io.lightraft.node.snapshot.SnapshotIntake;
+import io.lightraft.node.transport.HttpTransport;
+import io.lightraft.node.transport.PeerCallServlet;
+import io.lightraft.node.transport.PeerCallServlet.Question;
+import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.console.NodeQuestions;
 import io.lightraft.sql.transaction.TransactionServer;
-import io.lightraft.transport.HttpTransport;
-import io.lightraft.transport.PeerCallServlet;
-import io.lightraft.transport.PeerCallServlet.Question;
-import io.lightraft.transport.RpcListener;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

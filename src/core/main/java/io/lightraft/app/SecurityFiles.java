@@ -1,11 +1,11 @@
 package io.lightraft.app;
 
-import io.lightraft.advice.HowTo;
-import io.lightraft.config.FileErrors;
-import io.lightraft.config.SecurityConfig;
-import io.lightraft.config.StartupException;
-import io.lightraft.tls.Tls;
-import io.lightraft.tls.TlsFiles;
+import io.lightraft.app.config.FileErrors;
+import io.lightraft.app.config.SecurityConfig;
+import io.lightraft.app.config.StartupException;
+import io.lightraft.common.HowTo;
+import io.lightraft.common.tls.Tls;
+import io.lightraft.common.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

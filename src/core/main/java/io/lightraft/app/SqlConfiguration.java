@@ -1,20 +1,20 @@
 package io.lightraft.app;
 
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.NodeConfig;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.backup.dump.Backups;
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.node.Replica;
-import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.PeerCalls;
+import io.lightraft.node.transport.HttpTransport;
+import io.lightraft.node.transport.PeerCallServlet;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.RequestLog;
-import io.lightraft.sql.backup.Backups;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionServer;
-import io.lightraft.transport.HttpTransport;
-import io.lightraft.transport.PeerCallServlet;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

@@ -1,13 +1,13 @@
 package io.lightraft.app;
 
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.NodeConfig;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.NodeConfig;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.snapshot.SnapshotFiles;
-import io.lightraft.sql.state.SqliteStateMachine;
-import io.lightraft.storage.DurableLog;
-import io.lightraft.storage.DurableLogOptions;
-import io.lightraft.storage.segment.LogIdentity;
+import io.lightraft.node.storage.DurableLog;
+import io.lightraft.node.storage.DurableLogOptions;
+import io.lightraft.node.storage.segment.LogIdentity;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
 import java.util.Map;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.lightraft.node;
 
-import io.lightraft.node.api.DurationStats;
+import io.lightraft.common.DurationStats;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.FailedEntryException;

@@ -1,9 +1,9 @@
 package io.lightraft.node;
 
 import io.lightraft.node.poison.PoisonEntry;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.SnapshotMetadata;
-import io.lightraft.transport.frame.Frame;
 
 /**
  * Passes frames from other nodes to the parts of the replica that handle them, and drops those that must not count. Owned

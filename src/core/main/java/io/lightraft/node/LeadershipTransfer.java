@@ -1,7 +1,7 @@
 package io.lightraft.node;
 
-import io.lightraft.advice.HowTo;
-import io.lightraft.id.NodeId;
+import io.lightraft.common.HowTo;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.Raft;

@@ -1,6 +1,6 @@
 package io.lightraft.node;
 
-import io.lightraft.node.api.FileSizes;
+import io.lightraft.common.FileSizes;
 import io.lightraft.node.snapshot.LogCompaction;
 import io.lightraft.node.snapshot.SnapshotFiles;
 import io.lightraft.node.snapshot.Snapshots;

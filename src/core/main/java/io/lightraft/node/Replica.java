@@ -1,8 +1,8 @@
 package io.lightraft.node;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.DurationStats;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
-import io.lightraft.node.api.DurationStats;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReplicaConfig;
@@ -22,13 +22,13 @@ import io.lightraft.node.snapshot.LogRetention;
 import io.lightraft.node.snapshot.SnapshotInstaller;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.snapshot.StateLogMismatchException;
+import io.lightraft.node.storage.DurableLog;
+import io.lightraft.node.transport.Transport;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.FrameHandler;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Role;
 import io.lightraft.raft.confchange.ConfChange;
-import io.lightraft.storage.DurableLog;
-import io.lightraft.transport.Transport;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.FrameHandler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

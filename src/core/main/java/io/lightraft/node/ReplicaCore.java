@@ -1,6 +1,6 @@
 package io.lightraft.node;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.Member;
@@ -31,6 +31,7 @@ import io.lightraft.node.read.LinearizableReads;
 import io.lightraft.node.read.Readiness;
 import io.lightraft.node.snapshot.FollowerCatchUp;
 import io.lightraft.node.snapshot.SnapshotArrivals;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Message;
@@ -40,7 +41,6 @@ import io.lightraft.raft.api.Ready;
 import io.lightraft.raft.api.Role;
 import io.lightraft.raft.confchange.ConfChange;
 import io.lightraft.raft.log.LogStorage;
-import io.lightraft.transport.frame.Frame;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

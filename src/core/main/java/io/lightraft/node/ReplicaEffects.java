@@ -1,10 +1,10 @@
 package io.lightraft.node;
 
 import io.lightraft.node.snapshot.Snapshots;
+import io.lightraft.node.transport.Transport;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.SnapshotMetadata;
-import io.lightraft.transport.Transport;
-import io.lightraft.transport.frame.Frame;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -4,10 +4,10 @@ import io.lightraft.node.health.DiskSpace;
 import io.lightraft.node.health.MathFingerprints;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.snapshot.Snapshots;
-import io.lightraft.storage.LogListener;
-import io.lightraft.storage.segment.StorageException;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.FrameHandler;
+import io.lightraft.node.storage.LogListener;
+import io.lightraft.node.storage.segment.StorageException;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.FrameHandler;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 

@@ -1,7 +1,7 @@
 package io.lightraft.node;
 
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.DaemonThreads;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

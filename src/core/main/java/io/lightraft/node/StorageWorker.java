@@ -1,10 +1,10 @@
 package io.lightraft.node;
 
-import io.lightraft.node.api.DurationStats;
+import io.lightraft.common.DurationStats;
 import io.lightraft.node.snapshot.SnapshotInstaller;
+import io.lightraft.node.storage.DurableLog;
 import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.Message;
-import io.lightraft.storage.DurableLog;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,6 +1,6 @@
 package io.lightraft.server;
 
-import io.lightraft.node.api.RepeatedTask;
+import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.ReplicaException;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,7 +1,7 @@
 package io.lightraft.server;
 
-import io.lightraft.tls.CertificateFailure;
-import io.lightraft.tls.Tls;
+import io.lightraft.common.tls.CertificateFailure;
+import io.lightraft.common.tls.Tls;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.net.URI;

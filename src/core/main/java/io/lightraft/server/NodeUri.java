@@ -1,6 +1,6 @@
 package io.lightraft.server;
 
-import io.lightraft.node.api.HostPort;
+import io.lightraft.common.HostPort;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

@@ -1,16 +1,16 @@
 package io.lightraft.sql;
 
+import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.Deadline;
-import io.lightraft.node.api.RepeatedTask;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.file.FileUser;
-import io.lightraft.sql.file.NodeFault;
-import io.lightraft.sql.file.SqliteConnections;
-import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.FileUser;
+import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;

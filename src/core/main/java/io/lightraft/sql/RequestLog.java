@@ -1,6 +1,6 @@
 package io.lightraft.sql;
 
-import io.lightraft.node.api.DurationStats;
+import io.lightraft.common.DurationStats;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.SqlErrors;

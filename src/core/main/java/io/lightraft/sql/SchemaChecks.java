@@ -1,7 +1,7 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.state.ShadowTables;
+import io.lightraft.sql.apply.ShadowTables;
 import io.lightraft.sql.text.QuerySize;
 import io.lightraft.sql.text.QuerySize.Relation;
 import io.lightraft.sql.text.RelationSizes;

@@ -7,7 +7,7 @@ import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
-import io.lightraft.sql.file.ClusterLimits;
+import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.text.Savepoints;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;

@@ -3,10 +3,10 @@ package io.lightraft.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.app.meter.CertificateMeters;
-import io.lightraft.id.NodeId;
-import io.lightraft.tls.Authority;
-import io.lightraft.tls.Tls;
-import io.lightraft.tls.TlsFiles;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.tls.Authority;
+import io.lightraft.common.tls.Tls;
+import io.lightraft.common.tls.TlsFiles;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.lightraft.node;
 
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.membership.ClusterBootstrap;
+import io.lightraft.node.storage.DurableLog;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.SnapshotMetadata;
-import io.lightraft.storage.DurableLog;
 import java.util.List;
 import java.util.stream.LongStream;
 

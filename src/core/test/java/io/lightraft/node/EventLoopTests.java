@@ -3,15 +3,15 @@ package io.lightraft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.health.Quarantine;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.RaftListener;
-import io.lightraft.transport.frame.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

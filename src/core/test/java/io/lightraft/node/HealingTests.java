@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.SimulatedCluster.Node;
 import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Snapshot;
 import io.lightraft.raft.api.SnapshotMetadata;
-import io.lightraft.transport.frame.Frame;
 import org.junit.jupiter.api.Test;
 
 /** A node in quarantine gets the leader's state. */

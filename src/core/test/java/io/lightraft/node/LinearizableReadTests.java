@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.Seeds;
 import io.lightraft.node.SimulatedCluster.Node;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
-import io.lightraft.transport.frame.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

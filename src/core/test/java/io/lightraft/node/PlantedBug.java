@@ -77,7 +77,7 @@ enum PlantedBug {
             "return pendingConfIndex <= state.log.applied()\n                && state",
             "return state"),
     THE_BATCH_IS_NOT_SYNCED(
-            "storage/segment/SegmentWriter.java",
+            "node/storage/segment/SegmentWriter.java",
             "        tail.file().sync();\n        position +=",
             "        position +="),
     AN_ENTRY_OF_AN_OLD_TERM_IS_COMMITTED_BY_COUNTING(

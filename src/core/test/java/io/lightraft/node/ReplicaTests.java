@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.storage.DurableLogOptions;
+import io.lightraft.node.storage.DurableLogOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

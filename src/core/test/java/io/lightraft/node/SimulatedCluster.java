@@ -1,6 +1,6 @@
 package io.lightraft.node;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeRole;
@@ -12,6 +12,7 @@ import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.proposal.AppliedEntry;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.EntryType;
@@ -20,7 +21,6 @@ import io.lightraft.raft.api.RaftListener;
 import io.lightraft.raft.api.Snapshot;
 import io.lightraft.raft.api.SnapshotMetadata;
 import io.lightraft.raft.confchange.ConfChange;
-import io.lightraft.transport.frame.Frame;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.lightraft.node;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.poison.PoisonEntry;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.confchange.ConfChange;
-import io.lightraft.transport.frame.Frame;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

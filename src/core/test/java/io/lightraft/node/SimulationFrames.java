@@ -1,9 +1,9 @@
 package io.lightraft.node;
 
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.log.LogStorage;
-import io.lightraft.transport.frame.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

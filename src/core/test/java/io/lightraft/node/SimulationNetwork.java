@@ -1,7 +1,7 @@
 package io.lightraft.node;
 
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
-import io.lightraft.transport.frame.Frame;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

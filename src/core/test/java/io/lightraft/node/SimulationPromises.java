@@ -1,5 +1,7 @@
 package io.lightraft.node;
 
+import io.lightraft.node.storage.DurableLog;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.Message;
@@ -10,8 +12,6 @@ import io.lightraft.raft.api.Message.RequestPreVote;
 import io.lightraft.raft.api.Message.RequestPreVoteResponse;
 import io.lightraft.raft.api.Message.RequestVote;
 import io.lightraft.raft.api.Message.RequestVoteResponse;
-import io.lightraft.storage.DurableLog;
-import io.lightraft.transport.frame.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,10 @@ package io.lightraft.node;
 
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.snapshot.SnapshotIntake;
+import io.lightraft.node.storage.DurableLog;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Snapshot;
 import io.lightraft.raft.api.SnapshotMetadata;
-import io.lightraft.storage.DurableLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.lightraft.node;
 
 import io.lightraft.node.SimulationPlan.Scene;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
-import io.lightraft.transport.frame.Frame;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

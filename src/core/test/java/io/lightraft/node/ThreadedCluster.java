@@ -2,7 +2,7 @@ package io.lightraft.node;
 
 import static org.awaitility.Awaitility.await;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaConfig;
@@ -11,11 +11,11 @@ import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.snapshot.NoSnapshots;
-import io.lightraft.storage.DurableLog;
-import io.lightraft.storage.DurableLogOptions;
-import io.lightraft.storage.segment.LogIdentity;
-import io.lightraft.transport.Transport;
-import io.lightraft.transport.frame.Frame;
+import io.lightraft.node.storage.DurableLog;
+import io.lightraft.node.storage.DurableLogOptions;
+import io.lightraft.node.storage.segment.LogIdentity;
+import io.lightraft.node.transport.Transport;
+import io.lightraft.node.transport.frame.Frame;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

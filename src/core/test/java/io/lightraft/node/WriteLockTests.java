@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
-import io.lightraft.storage.DurableLogOptions;
+import io.lightraft.node.storage.DurableLogOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

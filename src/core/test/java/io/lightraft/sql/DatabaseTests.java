@@ -9,7 +9,7 @@ import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.file.ClusterLimits;
+import io.lightraft.sql.connection.ClusterLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

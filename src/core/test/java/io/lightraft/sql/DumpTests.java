@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.apply.PlainSqlite;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.state.PlainSqlite;
-import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.text.StatementScanner;
 import java.io.IOException;
 import java.net.URISyntaxException;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.apply.PlainSqlite;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.state.PlainSqlite;
-import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.connection.ClusterLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

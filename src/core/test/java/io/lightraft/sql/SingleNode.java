@@ -1,6 +1,6 @@
 package io.lightraft.sql;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.FreeLock;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaException;
@@ -8,10 +8,10 @@ import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.apply.Log;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.state.Log;
-import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionLimits;
 import io.lightraft.sql.transaction.TransactionServer;

@@ -10,7 +10,7 @@ import io.lightraft.sql.StatementPlan.Step;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.file.ClusterLimits;
+import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.lightraft.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.lightraft.config.TestCluster;
+import io.lightraft.app.config.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.Seeds;
-import io.lightraft.sql.state.Oracle;
+import io.lightraft.sql.apply.Oracle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

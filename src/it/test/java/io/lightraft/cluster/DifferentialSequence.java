@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.server.http.RequestedText;
 import io.lightraft.server.tcp.TypedText;
+import io.lightraft.sql.apply.Oracle;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.state.Oracle;
 import io.lightraft.sql.text.SqlHead;
 import java.io.IOException;
 import java.nio.file.Files;

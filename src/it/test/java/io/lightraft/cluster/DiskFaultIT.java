@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.lightraft.storage.SmallDisk;
+import io.lightraft.node.storage.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

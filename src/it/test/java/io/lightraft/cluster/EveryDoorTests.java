@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.server.http.RequestedText;
 import io.lightraft.server.tcp.TypedText;
+import io.lightraft.sql.apply.PlainSqlite;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Changed;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.command.StatementResult.Rows;
-import io.lightraft.sql.state.PlainSqlite;
 import io.lightraft.sql.text.SqlHead;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.lightraft.cluster;
 
 import static org.awaitility.Awaitility.await;
 
-import io.lightraft.tls.Authority;
-import io.lightraft.tls.Tls;
-import io.lightraft.tls.TlsFiles;
+import io.lightraft.common.tls.Authority;
+import io.lightraft.common.tls.Tls;
+import io.lightraft.common.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

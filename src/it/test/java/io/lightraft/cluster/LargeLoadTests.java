@@ -2,8 +2,8 @@ package io.lightraft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.app.remote.BackupCommand;
-import io.lightraft.app.remote.LoadCommand;
+import io.lightraft.cli.remote.BackupCommand;
+import io.lightraft.cli.remote.LoadCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -40,7 +40,7 @@ class PoisonEntryTests {
 
     private HttpSql start(ClusterFiles files) throws IOException {
         Path build = directory.resolve("build");
-        MutantLoader.write(build, "sql/file/SqliteConnections.java", "config.toProperties());", """
+        MutantLoader.write(build, "sql/connection/SqliteConnections.java", "config.toProperties());", """
                 config.toProperties());
                 org.sqlite.Function.create(connection, "end_process", new org.sqlite.Function() {
                     @Override

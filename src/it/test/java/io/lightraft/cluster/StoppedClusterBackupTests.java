@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.backup.archive.BackupOrigin;
-import io.lightraft.backup.place.Places;
-import io.lightraft.backup.place.api.Place;
-import io.lightraft.backup.place.api.PlaceSettings;
 import io.lightraft.backup.restore.Restore;
 import io.lightraft.backup.restore.RestoreProgress;
 import io.lightraft.backup.restore.Target;
+import io.lightraft.backup.store.Places;
+import io.lightraft.backup.store.api.Place;
+import io.lightraft.backup.store.api.PlaceSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

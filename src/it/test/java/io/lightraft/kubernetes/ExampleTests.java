@@ -2,9 +2,9 @@ package io.lightraft.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.ConfigFile;
-import io.lightraft.config.NodePattern;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.ConfigFile;
+import io.lightraft.app.config.NodePattern;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package io.lightraft.embedded;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.Replica;
-import io.lightraft.node.api.DaemonThreads;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeAddresses;
 import io.lightraft.node.api.NodeRole;
-import io.lightraft.node.api.RepeatedTask;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.lightraft.embedded;
 
-import io.lightraft.config.StartupException;
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.DaemonThreads;
-import io.lightraft.node.api.RepeatedTask;
+import io.lightraft.app.config.StartupException;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.Registrar;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package io.lightraft.embedded;
 
 import io.lightraft.app.NodeOptions.Port;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.DriverConfig;
+import io.lightraft.app.config.HttpConfig;
+import io.lightraft.app.config.Limits;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.app.config.RaftTimings;
+import io.lightraft.app.config.SecurityConfig;
+import io.lightraft.app.config.StartupException;
 import io.lightraft.app.start.ThisMachine;
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.DriverConfig;
-import io.lightraft.config.HttpConfig;
-import io.lightraft.config.Limits;
-import io.lightraft.config.NodeConfig;
-import io.lightraft.config.RaftTimings;
-import io.lightraft.config.SecurityConfig;
-import io.lightraft.config.StartupException;
-import io.lightraft.node.api.HostPort;
+import io.lightraft.common.HostPort;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,7 +1,7 @@
 package io.lightraft.embedded;
 
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.DaemonThreads;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

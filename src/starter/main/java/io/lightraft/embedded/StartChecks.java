@@ -1,11 +1,11 @@
 package io.lightraft.embedded;
 
 import io.lightraft.app.NodeOptions.Port;
+import io.lightraft.app.config.DriverConfig;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.app.config.StartupException;
 import io.lightraft.app.start.Preflight;
 import io.lightraft.app.start.StartupFailure;
-import io.lightraft.config.DriverConfig;
-import io.lightraft.config.NodeConfig;
-import io.lightraft.config.StartupException;
 import java.nio.file.Path;
 
 /**

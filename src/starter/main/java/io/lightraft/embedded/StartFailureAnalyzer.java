@@ -1,6 +1,6 @@
 package io.lightraft.embedded;
 
-import io.lightraft.config.StartupException;
+import io.lightraft.app.config.StartupException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.cluster.Ports;
-import io.lightraft.id.NodeId;
-import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.common.NodeId;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

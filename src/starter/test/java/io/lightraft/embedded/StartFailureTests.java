@@ -3,9 +3,9 @@ package io.lightraft.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lightraft.advice.HowTo;
+import io.lightraft.app.config.StartupException;
 import io.lightraft.cluster.Ports;
-import io.lightraft.config.StartupException;
+import io.lightraft.common.HowTo;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,6 +1,6 @@
 package io.lightraft.app.meter;
 
-import io.lightraft.tls.Validity;
+import io.lightraft.common.tls.Validity;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;

@@ -2,8 +2,8 @@ package io.lightraft.app.meter;
 
 import io.lightraft.node.Replica;
 import io.lightraft.node.snapshot.Snapshots;
-import io.lightraft.sql.file.Directories;
-import io.lightraft.storage.DurableLog;
+import io.lightraft.node.storage.DurableLog;
+import io.lightraft.sql.connection.Directories;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

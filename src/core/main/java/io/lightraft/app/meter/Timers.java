@@ -1,6 +1,6 @@
 package io.lightraft.app.meter;
 
-import io.lightraft.node.api.DurationStats;
+import io.lightraft.common.DurationStats;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

@@ -1,12 +1,12 @@
 package io.lightraft.app.start;
 
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.DriverConfig;
-import io.lightraft.config.FileErrors;
-import io.lightraft.config.NodeConfig;
-import io.lightraft.config.SecurityConfig;
-import io.lightraft.config.StartupException;
-import io.lightraft.node.api.HostPort;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.DriverConfig;
+import io.lightraft.app.config.FileErrors;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.app.config.SecurityConfig;
+import io.lightraft.app.config.StartupException;
+import io.lightraft.common.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

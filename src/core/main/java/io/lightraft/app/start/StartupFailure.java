@@ -1,8 +1,8 @@
 package io.lightraft.app.start;
 
-import io.lightraft.config.FileErrors;
-import io.lightraft.config.NodeConfig;
-import io.lightraft.config.StartupException;
+import io.lightraft.app.config.FileErrors;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.app.config.StartupException;
 import java.io.IOException;
 import java.net.BindException;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.lightraft.app.start;
 
-import io.lightraft.config.NodePattern;
+import io.lightraft.app.config.NodePattern;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -48,7 +48,7 @@ public record ThisMachine(String name, Predicate<String> addresses) {
         return !name.isEmpty() && NodePattern.firstLabel(host).equalsIgnoreCase(NodePattern.firstLabel(name));
     }
 
-    boolean hasAddress(String host) {
+    public boolean hasAddress(String host) {
         return addresses.test(host);
     }
 

@@ -1,8 +1,8 @@
 package io.lightraft.backup.archive;
 
-import io.lightraft.backup.place.api.Place;
-import io.lightraft.backup.place.api.Place.FileInfo;
-import io.lightraft.backup.place.api.PlaceException;
+import io.lightraft.backup.store.api.Place;
+import io.lightraft.backup.store.api.Place.FileInfo;
+import io.lightraft.backup.store.api.PlaceException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.lightraft.backup.archive;
 
-import io.lightraft.sql.state.DetachedState;
+import io.lightraft.sql.apply.DetachedState;
 
 /**
  * The cluster and the release that wrote a backup file.

@@ -1,7 +1,7 @@
 package io.lightraft.backup.archive;
 
-import io.lightraft.sql.file.Directories;
-import io.lightraft.sql.state.DatabaseCopies;
+import io.lightraft.sql.apply.DatabaseCopies;
+import io.lightraft.sql.connection.Directories;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

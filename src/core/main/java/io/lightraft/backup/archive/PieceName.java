@@ -1,6 +1,6 @@
 package io.lightraft.backup.archive;
 
-import io.lightraft.backup.place.api.Place;
+import io.lightraft.backup.store.api.Place;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.regex.Matcher;

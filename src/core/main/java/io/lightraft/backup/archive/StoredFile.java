@@ -1,7 +1,7 @@
 package io.lightraft.backup.archive;
 
-import io.lightraft.backup.place.api.Place;
-import io.lightraft.backup.place.api.PlaceException;
+import io.lightraft.backup.store.api.Place;
+import io.lightraft.backup.store.api.PlaceException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

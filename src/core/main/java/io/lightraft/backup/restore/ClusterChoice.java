@@ -3,7 +3,7 @@ package io.lightraft.backup.restore;
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
-import io.lightraft.backup.place.api.Place;
+import io.lightraft.backup.store.api.Place;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.lightraft.backup.save;
 
-import io.lightraft.backup.place.api.PlaceSettings;
-import io.lightraft.sql.file.ClusterLimits;
+import io.lightraft.backup.store.api.PlaceSettings;
+import io.lightraft.sql.connection.ClusterLimits;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package io.lightraft.backup.save;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -2,12 +2,12 @@ package io.lightraft.backup.save;
 
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.CopyName;
-import io.lightraft.backup.place.api.Place;
-import io.lightraft.backup.place.api.PlaceSettings;
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.DaemonThreads;
+import io.lightraft.backup.store.api.Place;
+import io.lightraft.backup.store.api.PlaceSettings;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.state.StateFile;
-import io.lightraft.sql.state.DatabaseCopies;
+import io.lightraft.sql.apply.DatabaseCopies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.lightraft.backup.save;
 
 import io.lightraft.backup.archive.BackupOrigin;
-import io.lightraft.backup.place.api.PlaceSettings;
+import io.lightraft.backup.store.api.PlaceSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,13 +1,13 @@
 package io.lightraft.backup.save;
 
 import io.lightraft.backup.archive.BackupOrigin;
-import io.lightraft.backup.place.api.Place;
+import io.lightraft.backup.store.api.Place;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.membership.ClusterBootstrap;
 import io.lightraft.raft.api.ConfState;
-import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.state.DatabaseCopies;
-import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.apply.DatabaseCopies;
+import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.connection.ClusterLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.lightraft.backup.save;
 
 import io.lightraft.node.Replica;
+import io.lightraft.node.storage.DurableLog;
 import io.lightraft.raft.api.Entry;
-import io.lightraft.sql.state.SqliteStateMachine;
-import io.lightraft.storage.DurableLog;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.lightraft.backup.save;
 
-import io.lightraft.sql.state.DatabaseCopies;
+import io.lightraft.sql.apply.DatabaseCopies;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.lightraft.node.api;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 
 /**
  * A node of the cluster and where it can be reached. Addresses are {@code host:port}.

@@ -1,7 +1,7 @@
 package io.lightraft.node.api;
 
-import io.lightraft.advice.HowTo;
-import io.lightraft.id.NodeId;
+import io.lightraft.common.HowTo;
+import io.lightraft.common.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

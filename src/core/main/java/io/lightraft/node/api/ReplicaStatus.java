@@ -1,6 +1,6 @@
 package io.lightraft.node.api;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.lightraft.node.health;
 
-import io.lightraft.id.NodeId;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.FrameSender;
+import io.lightraft.common.NodeId;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.FrameSender;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.lightraft.node.health;
 
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.DaemonThreads;
-import io.lightraft.node.api.RepeatedTask;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.RepeatedTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,14 +1,14 @@
 package io.lightraft.node.health;
 
-import io.lightraft.advice.HowTo;
-import io.lightraft.id.NodeId;
+import io.lightraft.common.HowTo;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.ContentHashes.OfNode;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.state.StateHashes;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
-import io.lightraft.transport.frame.Frame;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.lightraft.node.health;
 
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.FrameSender;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Role;
 import io.lightraft.raft.api.SnapshotMetadata;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.FrameSender;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;

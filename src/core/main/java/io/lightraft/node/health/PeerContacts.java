@@ -1,6 +1,6 @@
 package io.lightraft.node.health;
 
-import io.lightraft.transport.frame.Frame;
+import io.lightraft.node.transport.frame.Frame;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

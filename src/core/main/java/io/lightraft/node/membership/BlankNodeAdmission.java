@@ -1,13 +1,13 @@
 package io.lightraft.node.membership;
 
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.FrameSender;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ProposeResult;
 import io.lightraft.raft.api.ProposeResult.Outcome;
 import io.lightraft.raft.api.Role;
 import io.lightraft.raft.confchange.ConfChange;
 import io.lightraft.raft.confchange.ConfChange.Kind;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.FrameSender;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;

@@ -1,18 +1,18 @@
 package io.lightraft.node.membership;
 
-import io.lightraft.advice.HowTo;
-import io.lightraft.id.NodeId;
+import io.lightraft.common.HowTo;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.state.StateMachine;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.Frame.Standing;
+import io.lightraft.node.transport.frame.FrameSender;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.SnapshotMetadata;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.Frame.Standing;
-import io.lightraft.transport.frame.FrameSender;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

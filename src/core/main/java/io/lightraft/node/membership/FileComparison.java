@@ -1,6 +1,6 @@
 package io.lightraft.node.membership;
 
-import io.lightraft.advice.HowTo;
+import io.lightraft.common.HowTo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;

@@ -1,6 +1,6 @@
 package io.lightraft.node.membership;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

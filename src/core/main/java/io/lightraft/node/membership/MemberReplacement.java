@@ -1,6 +1,6 @@
 package io.lightraft.node.membership;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeAddresses;
 import io.lightraft.node.membership.MembershipChanges.Lag;

@@ -1,7 +1,7 @@
 package io.lightraft.node.membership;
 
-import io.lightraft.advice.HowTo;
-import io.lightraft.id.NodeId;
+import io.lightraft.common.HowTo;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.confchange.ConfChange;

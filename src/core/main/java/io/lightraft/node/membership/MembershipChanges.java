@@ -1,6 +1,6 @@
 package io.lightraft.node.membership;
 
-import io.lightraft.advice.HowTo;
+import io.lightraft.common.HowTo;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReplicaException;

@@ -1,8 +1,8 @@
 package io.lightraft.node.membership;
 
-import io.lightraft.advice.HowTo;
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.HostPort;
+import io.lightraft.common.HostPort;
+import io.lightraft.common.HowTo;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeAddresses;

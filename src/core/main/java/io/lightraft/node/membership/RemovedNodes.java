@@ -1,9 +1,9 @@
 package io.lightraft.node.membership;
 
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.FrameSender;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.Message;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.FrameSender;
 import java.util.function.LongSupplier;
 
 /**

@@ -1,7 +1,7 @@
 package io.lightraft.node.poison;
 
 import io.lightraft.node.health.PeerContacts;
-import io.lightraft.transport.frame.Frame.Fate;
+import io.lightraft.node.transport.frame.Frame.Fate;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

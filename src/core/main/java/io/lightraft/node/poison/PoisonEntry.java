@@ -1,14 +1,14 @@
 package io.lightraft.node.poison;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.health.NodeHealth;
 import io.lightraft.node.health.PeerContacts;
 import io.lightraft.node.poison.StuckEntry.Remedy;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.Frame.Fate;
+import io.lightraft.node.transport.frame.FrameSender;
 import io.lightraft.raft.Raft;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.Frame.Fate;
-import io.lightraft.transport.frame.FrameSender;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

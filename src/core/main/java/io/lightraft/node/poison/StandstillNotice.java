@@ -1,7 +1,7 @@
 package io.lightraft.node.poison;
 
-import io.lightraft.advice.HowTo;
-import io.lightraft.id.NodeId;
+import io.lightraft.common.HowTo;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.health.NodeHealth;
 import io.lightraft.node.poison.StuckEntry.Remedy;
 import java.util.Set;

@@ -2,9 +2,9 @@ package io.lightraft.node.proposal;
 
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.node.health.NodeHealth;
+import io.lightraft.node.transport.frame.Frame.ProposalReply;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ProposeResult;
-import io.lightraft.transport.frame.Frame.ProposalReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

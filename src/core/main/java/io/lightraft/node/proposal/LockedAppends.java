@@ -1,8 +1,8 @@
 package io.lightraft.node.proposal;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.transport.frame.Frame.ProposalReply;
 import io.lightraft.raft.Raft;
-import io.lightraft.transport.frame.Frame.ProposalReply;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.lightraft.node.proposal;
 
-import io.lightraft.advice.HowTo;
-import io.lightraft.id.NodeId;
+import io.lightraft.common.HowTo;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.state.EntryHeader;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.Frame.ProposalReply;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.Frame.ProposalReply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

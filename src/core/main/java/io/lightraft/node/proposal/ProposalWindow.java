@@ -1,7 +1,7 @@
 package io.lightraft.node.proposal;
 
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.Frame.ProposalReply;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.Frame.ProposalReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

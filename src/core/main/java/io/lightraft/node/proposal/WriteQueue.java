@@ -2,8 +2,8 @@ package io.lightraft.node.proposal;
 
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.Frame.ProposalReply;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.Frame.ProposalReply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,11 +2,11 @@ package io.lightraft.node.snapshot;
 
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateMachine;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.FrameHandler;
+import io.lightraft.node.transport.snapshot.SnapshotReceiver;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.SnapshotMetadata;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.FrameHandler;
-import io.lightraft.transport.snapshot.SnapshotReceiver;
 import java.io.IOException;
 import java.nio.file.Path;
 

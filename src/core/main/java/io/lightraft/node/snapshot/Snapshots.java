@@ -1,15 +1,15 @@
 package io.lightraft.node.snapshot;
 
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.DaemonThreads;
-import io.lightraft.node.api.DurationStats;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.DurationStats;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateMachine;
+import io.lightraft.node.storage.DurableLog;
+import io.lightraft.node.transport.snapshot.SnapshotSender;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Snapshot;
 import io.lightraft.raft.api.SnapshotMetadata;
-import io.lightraft.storage.DurableLog;
-import io.lightraft.transport.snapshot.SnapshotSender;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

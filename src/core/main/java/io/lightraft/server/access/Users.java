@@ -1,6 +1,6 @@
 package io.lightraft.server.access;
 
-import io.lightraft.advice.HowTo;
+import io.lightraft.common.HowTo;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.UserLimits;
 import io.lightraft.sql.api.Registrar;

@@ -10,7 +10,7 @@ import io.lightraft.server.NodeClient;
 import io.lightraft.server.access.Users;
 import io.lightraft.server.console.ClusterView;
 import io.lightraft.sql.Database;
-import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.transaction.TransactionServer;
 import java.util.List;
 import java.util.function.Supplier;

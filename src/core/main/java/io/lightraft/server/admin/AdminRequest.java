@@ -1,6 +1,6 @@
 package io.lightraft.server.admin;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.server.DurationText;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.lightraft.server.admin;
 
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.HostPort;
+import io.lightraft.common.HostPort;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeAddresses;
 import java.util.ArrayList;

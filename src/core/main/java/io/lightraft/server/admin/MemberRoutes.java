@@ -1,8 +1,8 @@
 package io.lightraft.server.admin;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.FileSizes;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.Replica;
-import io.lightraft.node.api.FileSizes;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;

@@ -1,9 +1,9 @@
 package io.lightraft.server.admin;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.Replica;
 import io.lightraft.sql.api.Registrar;
-import io.lightraft.sql.state.RefusedStatements;
+import io.lightraft.sql.apply.RefusedStatements;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.lightraft.server.console;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.server.console.ClusterState.Node;
 import io.lightraft.server.console.ClusterState.State;
 import java.util.ArrayList;

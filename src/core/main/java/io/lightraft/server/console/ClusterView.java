@@ -1,7 +1,7 @@
 package io.lightraft.server.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.console.ClusterState.Node;
 import io.lightraft.server.console.NodeQuestions.Question;

@@ -1,7 +1,7 @@
 package io.lightraft.server.console;
 
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.DaemonThreads;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaStatus;

@@ -2,7 +2,7 @@ package io.lightraft.server.console;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.HealthVerdict;
 import io.lightraft.node.api.NodeRole;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.lightraft.server.console;
 
 import io.lightraft.node.api.HealthVerdict;
 import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.sql.file.Directories;
+import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.latency.Latencies;
 import java.io.File;
 import java.io.IOException;

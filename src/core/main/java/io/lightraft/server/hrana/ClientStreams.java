@@ -1,6 +1,6 @@
 package io.lightraft.server.hrana;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.sql.SqlEngine;
 import java.security.SecureRandom;
 import java.time.Duration;

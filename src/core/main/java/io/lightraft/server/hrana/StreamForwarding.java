@@ -1,6 +1,6 @@
 package io.lightraft.server.hrana;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.ClientWatch;

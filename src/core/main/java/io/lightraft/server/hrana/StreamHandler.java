@@ -1,6 +1,6 @@
 package io.lightraft.server.hrana;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;

@@ -1,9 +1,9 @@
 package io.lightraft.server.http;
 
+import io.lightraft.backup.dump.Backups;
+import io.lightraft.backup.dump.Backups.Backup;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.backup.Backups;
-import io.lightraft.sql.backup.Backups.Backup;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.BufferedOutputStream;

@@ -1,6 +1,6 @@
 package io.lightraft.server.http;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.server.access.Route;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;

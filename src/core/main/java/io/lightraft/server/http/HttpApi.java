@@ -1,13 +1,13 @@
 package io.lightraft.server.http;
 
+import io.lightraft.backup.dump.Backups;
+import io.lightraft.backup.dump.Loads;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.SqlEngine;
-import io.lightraft.sql.backup.Backups;
-import io.lightraft.sql.backup.Loads;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;

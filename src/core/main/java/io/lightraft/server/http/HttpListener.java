@@ -1,14 +1,14 @@
 package io.lightraft.server.http;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.tls.RefusedCertificates;
+import io.lightraft.common.tls.Tls;
+import io.lightraft.common.tomcat.DrainBodyValve;
+import io.lightraft.common.tomcat.StayingProtocol;
+import io.lightraft.common.tomcat.TomcatPort;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
-import io.lightraft.tls.RefusedCertificates;
-import io.lightraft.tls.Tls;
-import io.lightraft.tomcat.DrainBodyValve;
-import io.lightraft.tomcat.StayingProtocol;
-import io.lightraft.tomcat.TomcatPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.lightraft.server.http;
 
+import io.lightraft.backup.dump.Loads;
+import io.lightraft.backup.dump.Loads.ReceivedDatabase;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.User;
@@ -8,8 +10,6 @@ import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.SqlFailure;
-import io.lightraft.sql.backup.Loads;
-import io.lightraft.sql.backup.Loads.ReceivedDatabase;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,6 +1,6 @@
 package io.lightraft.server.tcp;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 
 /** The greeting that an nc session begins with. */
 final class Banner {

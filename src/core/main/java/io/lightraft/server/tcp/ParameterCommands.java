@@ -7,7 +7,7 @@ import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.file.Parameters;
+import io.lightraft.sql.connection.Parameters;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayList;

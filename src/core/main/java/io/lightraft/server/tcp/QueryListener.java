@@ -1,13 +1,13 @@
 package io.lightraft.server.tcp;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.tls.RefusedCertificates;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.tcp.table.Ansi;
 import io.lightraft.sql.SqlEngine;
-import io.lightraft.tls.RefusedCertificates;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,6 +1,7 @@
 package io.lightraft.server.tcp;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.tls.RefusedCertificates;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
@@ -8,7 +9,6 @@ import io.lightraft.server.tcp.TcpConnections.State;
 import io.lightraft.server.tcp.table.Ansi;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
-import io.lightraft.tls.RefusedCertificates;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.lightraft.server.tcp;
 
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.DaemonThreads;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;

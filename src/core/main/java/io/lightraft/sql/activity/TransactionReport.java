@@ -1,6 +1,6 @@
 package io.lightraft.sql.activity;
 
-import io.lightraft.node.api.DurationStats;
+import io.lightraft.common.DurationStats;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

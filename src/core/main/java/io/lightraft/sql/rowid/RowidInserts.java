@@ -1,8 +1,8 @@
 package io.lightraft.sql.rowid;
 
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.file.StatementCache;
-import io.lightraft.sql.file.WriteConnection;
+import io.lightraft.sql.connection.StatementCache;
+import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.text.InsertText;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;

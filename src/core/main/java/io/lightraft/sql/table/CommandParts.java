@@ -1,7 +1,7 @@
 package io.lightraft.sql.table;
 
 import io.lightraft.sql.command.Command;
-import io.lightraft.sql.file.WriteConnection;
+import io.lightraft.sql.connection.WriteConnection;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;

@@ -1,13 +1,13 @@
 package io.lightraft.sql.table;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.command.Rules;
-import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.file.SqliteConnections;
-import io.lightraft.sql.file.WriteConnection;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.WriteConnection;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Collections;

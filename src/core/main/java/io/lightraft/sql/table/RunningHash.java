@@ -1,7 +1,7 @@
 package io.lightraft.sql.table;
 
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.file.ClusterLimits;
+import io.lightraft.sql.connection.ClusterLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,18 +1,18 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.activity.TransactionReport.Mode;
 import io.lightraft.sql.activity.TransactionReport.State;
 import io.lightraft.sql.activity.TransactionReport.Transaction;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.Replay;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.latency.StatementShape;
-import io.lightraft.sql.state.CommandExecutor.TransactionLost;
-import io.lightraft.sql.state.Replay;
 import io.lightraft.sql.transaction.TransactionReply.Status;
 import java.lang.ref.SoftReference;
 import java.sql.SQLException;

@@ -1,10 +1,10 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.node.api.DaemonThreads;
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.file.WriteGate;
-import io.lightraft.sql.state.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.connection.WriteGate;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.PeerCalls;

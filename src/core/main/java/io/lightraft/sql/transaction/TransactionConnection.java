@@ -1,18 +1,18 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.sql.apply.CommandExecutor;
+import io.lightraft.sql.apply.ShadowTables;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.file.WriteConnection;
-import io.lightraft.sql.file.WriteGate;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.rowid.RowidInserts;
-import io.lightraft.sql.state.CommandExecutor;
-import io.lightraft.sql.state.ShadowTables;
-import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.sql.table.IdempotencyStore;
 import java.sql.SQLException;
 import java.util.List;

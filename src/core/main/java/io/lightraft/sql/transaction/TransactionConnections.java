@@ -1,8 +1,8 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.node.api.Deadline;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.SessionValues;
-import io.lightraft.sql.state.SqliteStateMachine;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,21 +1,21 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.Deadline;
-import io.lightraft.node.api.RepeatedTask;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.activity.TransactionReport;
 import io.lightraft.sql.activity.TransactionReport.LockWaits;
 import io.lightraft.sql.activity.TransactionReport.Transaction;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.file.Directories;
-import io.lightraft.sql.file.FileUser;
-import io.lightraft.sql.file.NodeFault;
+import io.lightraft.sql.connection.Directories;
+import io.lightraft.sql.connection.FileUser;
+import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.rowid.RowidReservations;
 import io.lightraft.sql.rowid.TransactionRowids;
-import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.sql.transaction.TransactionReply.Status;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

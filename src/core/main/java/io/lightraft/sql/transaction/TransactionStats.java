@@ -1,6 +1,6 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.node.api.DurationStats;
+import io.lightraft.common.DurationStats;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.activity.ConflictCounts;
 import io.lightraft.sql.activity.TransactionReport.Groups;

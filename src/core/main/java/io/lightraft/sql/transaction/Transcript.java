@@ -1,5 +1,7 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.ShadowTables;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -12,8 +14,6 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.rowid.RowidInserts;
 import io.lightraft.sql.rowid.TransactionRowids;
-import io.lightraft.sql.state.CommandExecutor.TransactionLost;
-import io.lightraft.sql.state.ShadowTables;
 import io.lightraft.sql.table.RunningHash;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;

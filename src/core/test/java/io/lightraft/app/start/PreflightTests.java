@@ -3,10 +3,10 @@ package io.lightraft.app.start;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.ConfigFile;
-import io.lightraft.config.StartupException;
-import io.lightraft.config.TestCluster;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.ConfigFile;
+import io.lightraft.app.config.StartupException;
+import io.lightraft.app.config.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.lightraft.app.Node;
 import io.lightraft.app.NodeOptions;
-import io.lightraft.config.ClusterConfig;
-import io.lightraft.config.NodeConfig;
-import io.lightraft.config.StartupException;
-import io.lightraft.config.TestCluster;
-import io.lightraft.node.api.HostPort;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.NodeConfig;
+import io.lightraft.app.config.StartupException;
+import io.lightraft.app.config.TestCluster;
+import io.lightraft.common.HostPort;
 import io.lightraft.server.RequestMemory;
 import java.io.IOException;
 import java.net.InetAddress;

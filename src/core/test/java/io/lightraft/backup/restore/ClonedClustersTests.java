@@ -7,7 +7,7 @@ import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
 import io.lightraft.backup.save.SavedCluster;
-import io.lightraft.sql.state.DetachedState;
+import io.lightraft.sql.apply.DetachedState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

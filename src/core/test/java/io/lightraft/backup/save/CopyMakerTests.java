@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.Branch;
-import io.lightraft.backup.place.api.PlaceSettings;
-import io.lightraft.id.NodeId;
+import io.lightraft.backup.store.api.PlaceSettings;
+import io.lightraft.common.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package io.lightraft.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.state.StateHashes;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
-import io.lightraft.transport.frame.Frame;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.lightraft.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.SimulatedLog;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.raft.Raft;

@@ -3,7 +3,7 @@ package io.lightraft.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.SimulatedCluster;
 import io.lightraft.node.SimulatedCluster.Node;
 import io.lightraft.node.api.MemberRequest;

@@ -3,6 +3,7 @@ package io.lightraft.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.SimulatedLog;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;
@@ -10,7 +11,6 @@ import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.RaftConfig;
 import io.lightraft.raft.api.RaftListener;
-import io.lightraft.transport.frame.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

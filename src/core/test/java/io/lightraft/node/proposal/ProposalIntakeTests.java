@@ -2,9 +2,9 @@ package io.lightraft.node.proposal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.transport.frame.Frame.ProposalReplies;
-import io.lightraft.transport.frame.Frame.ProposalReply;
-import io.lightraft.transport.frame.Frame.Proposals;
+import io.lightraft.node.transport.frame.Frame.ProposalReplies;
+import io.lightraft.node.transport.frame.Frame.ProposalReply;
+import io.lightraft.node.transport.frame.Frame.Proposals;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

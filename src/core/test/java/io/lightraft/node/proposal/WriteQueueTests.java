@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.WriteLock;
-import io.lightraft.transport.frame.Frame;
-import io.lightraft.transport.frame.Frame.ProposalReply;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.Frame.ProposalReply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.lightraft.node.snapshot;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateMachine;
-import io.lightraft.storage.DurableLog;
+import io.lightraft.node.storage.DurableLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static io.lightraft.node.api.NodeRole.FOLLOWER;
 import static io.lightraft.node.api.NodeRole.LEADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;

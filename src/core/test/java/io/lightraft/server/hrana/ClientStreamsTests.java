@@ -3,7 +3,7 @@ package io.lightraft.server.hrana;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.sql.SingleNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

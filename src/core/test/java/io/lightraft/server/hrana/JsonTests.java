@@ -3,8 +3,8 @@ package io.lightraft.server.hrana;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.lightraft.id.NodeId;
-import io.lightraft.node.api.DaemonThreads;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,9 @@
 package io.lightraft.server.http;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.backup.dump.Backups;
+import io.lightraft.backup.dump.DiskSpaceOnNodes;
+import io.lightraft.backup.dump.Loads;
+import io.lightraft.common.NodeId;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.RequestMemory;
@@ -12,9 +15,6 @@ import io.lightraft.sql.HookedEngine;
 import io.lightraft.sql.SingleNode;
 import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.backup.Backups;
-import io.lightraft.sql.backup.DiskSpaceOnNodes;
-import io.lightraft.sql.backup.Loads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

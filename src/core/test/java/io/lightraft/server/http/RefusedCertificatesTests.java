@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.tls.Authority;
+import io.lightraft.common.tls.Tls;
+import io.lightraft.common.tls.TlsFiles;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.TestUsers;
-import io.lightraft.tls.Authority;
-import io.lightraft.tls.Tls;
-import io.lightraft.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

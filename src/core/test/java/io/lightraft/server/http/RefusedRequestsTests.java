@@ -2,14 +2,14 @@ package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.tls.Authority;
+import io.lightraft.common.tls.Tls;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.TestUsers;
 import io.lightraft.server.access.UserRole;
-import io.lightraft.tls.Authority;
-import io.lightraft.tls.Tls;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

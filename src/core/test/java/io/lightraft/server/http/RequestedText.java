@@ -2,8 +2,8 @@ package io.lightraft.server.http;
 
 import io.lightraft.server.http.result.ReplyFormat;
 import io.lightraft.server.http.result.ResultWriter;
+import io.lightraft.sql.apply.Oracle;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.state.Oracle;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

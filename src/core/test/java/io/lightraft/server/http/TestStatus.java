@@ -1,6 +1,6 @@
 package io.lightraft.server.http;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;

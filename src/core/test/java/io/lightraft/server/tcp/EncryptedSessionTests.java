@@ -2,8 +2,8 @@ package io.lightraft.server.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.tls.Authority;
-import io.lightraft.tls.Tls;
+import io.lightraft.common.tls.Authority;
+import io.lightraft.common.tls.Tls;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;

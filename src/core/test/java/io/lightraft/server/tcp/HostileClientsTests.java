@@ -3,8 +3,8 @@ package io.lightraft.server.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.lightraft.tls.Authority;
-import io.lightraft.tls.Tls;
+import io.lightraft.common.tls.Authority;
+import io.lightraft.common.tls.Tls;
 import java.io.IOException;
 import java.net.SocketException;
 import java.time.Duration;

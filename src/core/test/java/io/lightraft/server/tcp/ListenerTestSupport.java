@@ -1,6 +1,6 @@
 package io.lightraft.server.tcp;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
@@ -10,7 +10,7 @@ import io.lightraft.server.access.Login;
 import io.lightraft.server.access.TestUsers;
 import io.lightraft.sql.HookedEngine;
 import io.lightraft.sql.SingleNode;
-import io.lightraft.sql.file.ClusterLimits;
+import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.transaction.TransactionLimits;
 import java.io.IOException;
 import java.nio.file.Path;

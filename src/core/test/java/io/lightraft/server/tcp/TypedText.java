@@ -1,8 +1,8 @@
 package io.lightraft.server.tcp;
 
 import io.lightraft.server.tcp.table.TableWriter;
+import io.lightraft.sql.apply.Oracle;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.state.Oracle;
 import java.io.IOException;
 import java.io.StringWriter;
 

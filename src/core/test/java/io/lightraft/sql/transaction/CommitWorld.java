@@ -1,6 +1,6 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaException;
@@ -10,14 +10,14 @@ import io.lightraft.node.api.WriteLock;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.sql.ReaderPool;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.transaction.TransactionRequest.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.sql.apply.PlainSqlite;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.state.PlainSqlite;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.sql.apply.PlainSqlite;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.state.PlainSqlite;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.RequestLog;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
-import io.lightraft.sql.file.ClusterLimits;
-import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.connection.ClusterLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.apply.Log;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.state.Log;
-import io.lightraft.sql.state.SqliteStateMachine;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

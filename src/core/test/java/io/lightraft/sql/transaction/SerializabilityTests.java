@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.apply.PlainSqlite;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.state.PlainSqlite;
-import io.lightraft.sql.state.SqliteStateMachine;
 import io.lightraft.sql.transaction.Interleaving.Observed;
 import java.nio.file.Path;
 import java.sql.SQLException;

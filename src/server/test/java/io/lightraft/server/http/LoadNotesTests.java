@@ -2,7 +2,7 @@ package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.app.remote.LoadCommand;
+import io.lightraft.cli.remote.LoadCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

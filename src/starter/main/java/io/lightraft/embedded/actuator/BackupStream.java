@@ -1,6 +1,6 @@
 package io.lightraft.embedded.actuator;
 
-import io.lightraft.sql.backup.Backups.Backup;
+import io.lightraft.backup.dump.Backups.Backup;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import org.springframework.core.io.InputStreamResource;

@@ -1,7 +1,8 @@
 package io.lightraft.embedded.actuator;
 
+import io.lightraft.backup.dump.Backups;
+import io.lightraft.common.NodeId;
 import io.lightraft.embedded.EmbeddedNode;
-import io.lightraft.id.NodeId;
 import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.ContentHashes;
@@ -9,9 +10,8 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.backup.Backups;
-import io.lightraft.sql.state.RefusedStatements;
-import io.lightraft.sql.state.SqliteStateMachine;
+import io.lightraft.sql.apply.RefusedStatements;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.transaction.TransactionServer;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.lightraft.server.http.actuator;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRole;
 import io.lightraft.node.api.NodeRole;

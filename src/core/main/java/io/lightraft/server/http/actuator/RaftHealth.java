@@ -1,6 +1,6 @@
 package io.lightraft.server.http.actuator;
 
-import io.lightraft.id.NodeId;
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.HealthVerdict;
 import io.lightraft.node.api.ReplicaStatus;
 import org.springframework.boot.health.contributor.Health;

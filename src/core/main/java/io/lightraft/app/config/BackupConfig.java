@@ -1,0 +1,30 @@
+package io.lightraft.app.config;
+
+import io.lightraft.backup.store.api.PlaceSettings;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@code [backup]} block.
+ *
+ * @param to a folder, or {@code s3://BUCKET/PREFIX}
+ * @param endpoint the address of an S3-compatible store that is not Amazon's
+ * @param region the bucket's region
+ * @param intervalSeconds the time between saves, and so how much may be missing if all machines are lost
+ * @param keepDays how far back a point-in-time restore is possible; 0 means forever
+ * @param keyFile the file with the encryption key, or null for no encryption
+ */
+public record BackupConfig(
+        String to,
+        @Nullable String endpoint,
+        @Nullable String region,
+        @Range(max = 86_400) int intervalSeconds,
+        @Range(min = 0, max = 36_500) int keepDays,
+        @Nullable String keyFile) {
+
+    static final BackupConfig DEFAULT = new BackupConfig("", null, null, 10, 30, null);
+
+    public PlaceSettings place() {
+        return new PlaceSettings(to, endpoint, region, keyFile == null ? null : Path.of(keyFile));
+    }
+}

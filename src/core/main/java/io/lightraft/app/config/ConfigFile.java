@@ -1,0 +1,225 @@
+package io.lightraft.app.config;
+
+import com.electronwill.nightconfig.core.UnmodifiableConfig;
+import com.electronwill.nightconfig.core.io.ParsingException;
+import com.electronwill.nightconfig.toml.TomlParser;
+import io.lightraft.common.HostPort;
+import io.lightraft.common.tls.TlsFiles;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads {@code lightraft.toml}. Every mistake in it is a {@link StartupException} that names the line. */
+public final class ConfigFile {
+
+    private record ClusterBlock(
+            String name,
+            @Nullable String secretFile,
+            boolean insecurePeers,
+            @Nullable String adminPasswordFile,
+            boolean insecureClients) {}
+
+    private static final List<String> BLOCKS =
+            List.of("cluster", "nodes", "driver", "raft", "limits", "http", "peerTls", "clientTls", "backup");
+    private static final Pattern BLOCK_OR_KEY =
+            Pattern.compile("\\s*(?:\\[\\[\\s*(?<many>\\w+)|\\[\\s*(?<one>\\w+)|(?<key>\\w+)\\s*=).*");
+
+    private static final Pattern ORIGIN = Pattern.compile("[a-z][a-z0-9+.-]*://[^/?#\\s\\p{Lu}]+");
+
+    private final TomlBlock root;
+
+    private ConfigFile(TomlBlock root) {
+        this.root = root;
+    }
+
+    public static ClusterConfig load(Path path) {
+        try {
+            return parse(path.toString(), Files.readString(path));
+        } catch (NoSuchFileException e) {
+            String absolute = path.toAbsolutePath().toString();
+            throw new StartupException(absolute + " does not exist" + FileErrors.remedy(absolute)
+                    + "; -Dlightraft.config=FILE or --lightraft.config=FILE names another file");
+        } catch (CharacterCodingException e) {
+            throw new StartupException(path + " is not a text in UTF-8");
+        } catch (IOException e) {
+            throw new StartupException(path + " can't be read: " + FileErrors.reason(e));
+        }
+    }
+
+    /**
+     * Parses and validates the content of a file.
+     *
+     * @param file the file's name, for messages
+     */
+    static ClusterConfig parse(String file, String content) {
+        String text = content.startsWith("\uFEFF") ? content.substring(1) : content;
+        CountingReader reader = new CountingReader(text);
+        try {
+            JsonNode values = new JsonMapper().valueToTree(plain(new TomlParser().parse(reader)));
+            return new ConfigFile(new TomlBlock(file, lines(text), "", values)).cluster();
+        } catch (ParsingException e) {
+            throw new StartupException(file + ":" + reader.line + ": not valid TOML: "
+                    + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+        }
+    }
+
+    /** Converts the parser's blocks to plain maps, which Jackson can turn into a tree. */
+    private static Object plain(Object value) {
+        if (value instanceof UnmodifiableConfig block) {
+            Map<String, Object> values = new LinkedHashMap<>();
+            block.entrySet().forEach(entry -> values.put(entry.getKey(), plain(entry.getRawValue())));
+            return values;
+        }
+        return value instanceof List<?> list
+                ? list.stream().map(ConfigFile::plain).toList()
+                : value;
+    }
+
+    /**
+     * Finds the line number of each block and key, which the parser doesn't provide. The map's keys look like {@code
+     * limits} or {@code nodes[1].rpcBindPort}.
+     */
+    private static Map<String, Integer> lines(String text) {
+        Map<String, Integer> lines = new HashMap<>();
+        String block = "";
+        int number = 0;
+        int nodes = 0;
+        for (String line : text.lines().toList()) {
+            number++;
+            Matcher found = BLOCK_OR_KEY.matcher(line);
+            if (!found.matches()) {
+                continue;
+            }
+            String key = found.group("key");
+            if (key != null) {
+                lines.putIfAbsent(block.isEmpty() ? key : block + "." + key, number);
+                continue;
+            }
+            block = found.group("one") != null ? found.group("one") : found.group("many") + "[" + nodes++ + "]";
+            lines.putIfAbsent(block, number);
+        }
+        return lines;
+    }
+
+    private ClusterConfig cluster() {
+        root.refuseUnknown(BLOCKS);
+        TomlBlock cluster = block("cluster");
+        ClusterBlock keys = cluster.read(new ClusterBlock("", null, false, null, false));
+        String name = keys.name();
+        // The name is sent in HTTP headers.
+        if (!name.matches("[\\x21-\\x7e]([\\x20-\\x7e]{0,62}[\\x21-\\x7e])?")) {
+            throw cluster.wrong("name", "must be 1 to 64 printable ASCII characters");
+        }
+        NodeBlocks.Nodes nodes = new NodeBlocks(root).read();
+        return new ClusterConfig(
+                root.file(),
+                name,
+                nodes.nodes(),
+                nodes.pattern(),
+                driver(),
+                timings(),
+                block("limits").read(Limits.DEFAULT),
+                http(),
+                security(keys),
+                root.values().has("backup") ? block("backup").read(BackupConfig.DEFAULT) : null);
+    }
+
+    private DriverConfig driver() {
+        TomlBlock block = block("driver");
+        DriverConfig driver = block.read(DriverConfig.DEFAULT);
+        if (!driver.name().equals("sqlite")) {
+            throw block.wrong("name", "must be \"sqlite\", the only driver, but is \"" + driver.name() + "\"");
+        }
+        try {
+            Path unused = Path.of(driver.pathPrefix());
+        } catch (InvalidPathException e) {
+            throw block.wrong("pathPrefix", "can't begin the name of a file" + FileErrors.remedy(driver.pathPrefix()));
+        }
+        return driver;
+    }
+
+    private RaftTimings timings() {
+        TomlBlock block = block("raft");
+        RaftTimings raft = block.read(RaftTimings.DEFAULT);
+        if (raft.electionTimeoutMs() < 2L * raft.heartbeatIntervalMs()) {
+            throw block.wrong(
+                    "electionTimeoutMs",
+                    "= " + raft.electionTimeoutMs() + " must be at least twice heartbeatIntervalMs = "
+                            + raft.heartbeatIntervalMs() + ", or followers hold elections between two heartbeats");
+        }
+        return raft;
+    }
+
+    private HttpConfig http() {
+        TomlBlock block = block("http");
+        HttpConfig http = block.read(HttpConfig.DEFAULT);
+        for (String origin : http.allowedOrigins()) {
+            if (!ORIGIN.matcher(origin).matches()) {
+                throw block.wrong(
+                        "allowedOrigins",
+                        "has \"" + origin + "\"; write each as browsers do, in lower case and without a path:"
+                                + " \"https://app.example\"");
+            }
+        }
+        for (String host : http.allowedHosts()) {
+            if (!HostPort.isHost(host)) {
+                throw block.wrong("allowedHosts", "has \"" + host + "\"; write host names, without scheme and port");
+            }
+        }
+        return http;
+    }
+
+    private SecurityConfig security(ClusterBlock cluster) {
+        TlsFiles peers = root.values().has("peerTls") ? block("peerTls").read(new TlsFiles("", "", "")) : null;
+        TlsFiles clients = root.values().has("clientTls") ? block("clientTls").read(new TlsFiles("", "", null)) : null;
+        if (peers != null && cluster.secretFile() != null) {
+            throw root.wrong("cluster.secretFile", "is needless beside [peerTls]; leave one of them out");
+        }
+        return new SecurityConfig(
+                peers,
+                cluster.secretFile(),
+                cluster.insecurePeers(),
+                clients,
+                cluster.adminPasswordFile(),
+                cluster.insecureClients());
+    }
+
+    private TomlBlock block(String name) {
+        JsonNode values = root.values().path(name);
+        if (!values.isMissingNode() && !values.isObject()) {
+            throw root.wrong(name, "must be a block [" + name + "]");
+        }
+        return new TomlBlock(root.file(), root.lines(), name, values);
+    }
+
+    /** Counts the lines read. The parser's errors have no line number, but they are on the last line read. */
+    private static final class CountingReader extends StringReader {
+
+        private int line = 1;
+        private int last;
+
+        CountingReader(String text) {
+            super(text);
+        }
+
+        @Override
+        public int read() throws IOException {
+            line += last == '\n' ? 1 : 0;
+            last = super.read();
+            return last;
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.lightraft.app.config;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The {@code [driver]} block.
+ *
+ * @param name the database engine; SQLite is the only one
+ * @param pathPrefix the path prefix of a node's files, relative to the working directory
+ * @param minFreeBytes with less free disk space than this, a leader takes no writes; 0 turns this off
+ * @param foreignKeys whether a new cluster enforces foreign keys
+ */
+public record DriverConfig(
+        String name, String pathPrefix, @Range(min = 0) int minFreeBytes, boolean foreignKeys) {
+
+    /** The defaults. The free space is enough for two segments of the log, and for SQLite to go on for a while. */
+    static final DriverConfig DEFAULT = new DriverConfig("", "", 64 << 20, false);
+
+    /** Returns the defaults with the given path prefix. */
+    public static DriverConfig in(Path pathPrefix) {
+        return new DriverConfig("sqlite", pathPrefix.toString(), DEFAULT.minFreeBytes, DEFAULT.foreignKeys);
+    }
+
+    /** The SQLite file of a node. */
+    public Path database(int nodeIndex) {
+        return Path.of(pathPrefix + "-" + nodeIndex + ".sqlite");
+    }
+
+    /** The directory of a node's Raft log. */
+    public Path log(int nodeIndex) {
+        return Path.of(pathPrefix + "-" + nodeIndex + ".raft");
+    }
+
+    /** The file that marks a node's database as wrong, and says why. */
+    public Path quarantine(int nodeIndex) {
+        return Path.of(pathPrefix + "-" + nodeIndex + ".quarantine");
+    }
+
+    /** The directory of the snapshots that a node makes or receives. */
+    public Path snapshots(int nodeIndex) {
+        return Path.of(pathPrefix + "-" + nodeIndex + ".snapshots");
+    }
+
+    /** Returns the node's existing files and directories, including everything in those directories. */
+    public List<Path> existing(int nodeIndex) throws IOException {
+        Path database = database(nodeIndex);
+        List<Path> existing = new ArrayList<>();
+        for (Path path : List.of(
+                database,
+                Path.of(database + "-wal"),
+                Path.of(database + "-shm"),
+                quarantine(nodeIndex),
+                log(nodeIndex),
+                snapshots(nodeIndex))) {
+            if (Files.exists(path)) {
+                try (Stream<Path> files = Files.walk(path)) {
+                    files.forEach(existing::add);
+                }
+            }
+        }
+        return existing;
+    }
+
+    /** Gives a node's files to the owner of another path: root may run a command on them, and another user the node. */
+    public void giveToOwnerOf(Path model, int nodeIndex) {
+        try {
+            UserPrincipal owner = Files.getOwner(model);
+            for (Path file : existing(nodeIndex)) {
+                Files.setOwner(file, owner);
+            }
+        } catch (IOException e) {
+            // Only root may change owners. On start, the node checks that it can write its files, and says what to do.
+        }
+    }
+
+    /** The directory that holds the data files of the nodes. */
+    public Path directory() {
+        Path parent = Path.of(pathPrefix + "-0.sqlite").getParent();
+        return parent == null ? Path.of(".") : parent;
+    }
+}

@@ -1,0 +1,19 @@
+package io.lightraft.app.config;
+
+import java.util.List;
+
+/**
+ * The {@code [http]} block: who may use the http port from a browser.
+ *
+ * @param allowedOrigins the origins of web pages, as browsers send them: {@code https://app.example}
+ * @param allowedHosts host names that clients use for the nodes, besides those in the {@code [[nodes]]} blocks
+ */
+public record HttpConfig(List<String> allowedOrigins, List<String> allowedHosts) {
+
+    public static final HttpConfig DEFAULT = new HttpConfig(List.of(), List.of());
+
+    public HttpConfig {
+        allowedOrigins = List.copyOf(allowedOrigins);
+        allowedHosts = List.copyOf(allowedHosts);
+    }
+}

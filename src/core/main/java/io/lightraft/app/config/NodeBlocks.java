@@ -1,0 +1,158 @@
+package io.lightraft.app.config;
+
+import io.lightraft.common.HostPort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Reads the {@code [[nodes]]} blocks: one for each node, or a single one with {@code count}. */
+final class NodeBlocks {
+
+    private static final int MAX_LABEL_LENGTH = 63;
+
+    /**
+     * @param pattern null if each node has its own block
+     */
+    record Nodes(List<NodeConfig> nodes, @Nullable NodePattern pattern) {}
+
+    /** A port that a node listens on, and the key that sets it. */
+    private record Port(TomlBlock block, NodeConfig node, String key, HostPort at) {
+
+        boolean clashesWith(Port other) {
+            boolean sameMachine = node.advertisedRpc()
+                    .host()
+                    .equals(other.node.advertisedRpc().host());
+            boolean anyAddress = at.isWildcard() || other.at.isWildcard();
+            return sameMachine && (at.isSameAs(other.at) || anyAddress && at.port() == other.at.port());
+        }
+    }
+
+    private final TomlBlock root;
+    private final List<Port> ports = new ArrayList<>();
+
+    NodeBlocks(TomlBlock root) {
+        this.root = root;
+    }
+
+    Nodes read() {
+        JsonNode values = root.values().path("nodes");
+        if (values.isObject() && isPattern(values)) {
+            return pattern(new TomlBlock(root.file(), root.lines(), "nodes", values));
+        }
+        if (!values.isArray() || values.isEmpty()) {
+            throw root.wrong("nodes", "must be [[nodes]] blocks, one for each node");
+        }
+        List<TomlBlock> blocks = IntStream.range(0, values.size())
+                .mapToObj(i -> new TomlBlock(root.file(), root.lines(), "nodes[" + i + "]", values.get(i)))
+                .toList();
+        for (TomlBlock block : blocks) {
+            if (isPattern(block.values())) {
+                if (blocks.size() > 1) {
+                    throw block.wrong(
+                            block.values().has("count") ? "count" : "host",
+                            "describes all nodes, so there can be no other [[nodes]] block");
+                }
+                return pattern(block);
+            }
+        }
+        List<NodeConfig> nodes = new ArrayList<>();
+        for (TomlBlock block : blocks) {
+            nodes.add(node(block, nodes.size(), blocks.size()));
+        }
+        return new Nodes(nodes, null);
+    }
+
+    private static boolean isPattern(JsonNode block) {
+        return block.has("count") || block.has("host");
+    }
+
+    private Nodes pattern(TomlBlock block) {
+        PatternBlock keys = block.read(PatternBlock.DEFAULT);
+        checkHost(block, keys.host(), keys.count() - 1);
+        NodePattern pattern = new NodePattern(
+                keys.host(),
+                bound(block, "clientBindAddress", keys.clientBindAddress(), keys.clientBindPort()),
+                bound(block, "rpcBindAddress", keys.rpcBindAddress(), keys.rpcBindPort()),
+                bound(block, "httpBindAddress", keys.httpBindAddress(), keys.httpBindPort()));
+        refuseClashes(block, pattern.node(0));
+        return new Nodes(
+                IntStream.range(0, keys.count()).mapToObj(pattern::node).toList(), pattern);
+    }
+
+    private static void checkHost(TomlBlock block, String host, int last) {
+        if (host.split(NodePattern.NUMBER, -1).length != 2) {
+            throw block.wrong(
+                    "host",
+                    "must have " + NodePattern.NUMBER + " in it once, where the number of a node belongs, as in"
+                            + " \"lightraft-%d.lightraft\", but is \"" + host + "\"");
+        }
+        for (String name : List.of(NodePattern.host(host, 0), NodePattern.host(host, last))) {
+            boolean tooLong = List.of(name.split("\\.")).stream().anyMatch(label -> label.length() > MAX_LABEL_LENGTH);
+            if (tooLong || !HostPort.isHost(name) || new HostPort(name, 0).isWildcard()) {
+                throw block.wrong(
+                        "host",
+                        "must be a host name without a port, but makes \"" + name + "\""
+                                + (tooLong ? ", which is too long: there are 63 characters between two dots" : ""));
+            }
+        }
+    }
+
+    private NodeConfig node(TomlBlock block, int index, int nodes) {
+        NodeBlock keys = block.read(NodeBlock.defaults(index));
+        HostPort client = bound(block, "clientBindAddress", keys.clientBindAddress(), keys.clientBindPort());
+        HostPort rpc = bound(block, "rpcBindAddress", keys.rpcBindAddress(), keys.rpcBindPort());
+        HostPort http = bound(block, "httpBindAddress", keys.httpBindAddress(), keys.httpBindPort());
+        HostPort advertisedRpc = advertised(block, "rpcAdvertiseAddress", keys.rpcAdvertiseAddress(), rpc);
+        if (advertisedRpc.isWildcard() && nodes > 1) {
+            throw block.wrong(
+                    "rpcAdvertiseAddress",
+                    "must say where the other nodes connect to, as rpcBindAddress is all addresses");
+        }
+        HostPort reachableHttp = http.isWildcard() ? new HostPort(advertisedRpc.host(), http.port()) : http;
+        HostPort advertisedHttp = advertised(block, "httpAdvertiseAddress", keys.httpAdvertiseAddress(), reachableHttp);
+        NodeConfig node = new NodeConfig(index, client, rpc, http, advertisedRpc, advertisedHttp);
+        refuseClashes(block, node);
+        return node;
+    }
+
+    private static HostPort bound(TomlBlock block, String key, String host, int port) {
+        if (!HostPort.isHost(host)) {
+            throw block.wrong(key, "must be an IP address or a host name, but is \"" + host + "\"");
+        }
+        return new HostPort(host, port);
+    }
+
+    /**
+     * Returns the address at which others reach a port.
+     *
+     * @param text a host, or host:port if the port is mapped to another one; null to use the bound address
+     */
+    private static HostPort advertised(TomlBlock block, String key, @Nullable String text, HostPort bound) {
+        if (text == null) {
+            return bound;
+        }
+        try {
+            return HostPort.parse(HostPort.isHost(text) ? new HostPort(text, bound.port()).toString() : text);
+        } catch (IllegalArgumentException e) {
+            throw block.wrong(key, "\"" + text + "\" " + e.getMessage());
+        }
+    }
+
+    /** Refuses a node whose ports clash with each other or with those of the nodes before. */
+    private void refuseClashes(TomlBlock block, NodeConfig node) {
+        for (Port port : List.of(
+                new Port(block, node, "clientBindPort", node.client()),
+                new Port(block, node, "rpcBindPort", node.rpc()),
+                new Port(block, node, "httpBindPort", node.http()))) {
+            ports.stream().filter(port::clashesWith).findFirst().ifPresent(earlier -> {
+                throw block.wrong(
+                        port.key(),
+                        "is " + port.at().port() + ", and so is "
+                                + earlier.block().name() + "." + earlier.key() + "; write another port");
+            });
+            ports.add(port);
+        }
+    }
+}

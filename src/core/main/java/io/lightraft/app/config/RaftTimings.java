@@ -1,0 +1,14 @@
+package io.lightraft.app.config;
+
+/**
+ * The {@code [raft]} block. {@link io.lightraft.node.api.ReplicaConfig} turns its times into ticks.
+ *
+ * @param logEntries how many entries stay in the log for lagging followers when it is compacted
+ */
+public record RaftTimings(
+        @Range int heartbeatIntervalMs,
+        @Range int electionTimeoutMs,
+        @Range int logEntries) {
+
+    public static final RaftTimings DEFAULT = new RaftTimings(100, 1000, 20_000);
+}

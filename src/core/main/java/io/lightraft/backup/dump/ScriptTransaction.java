@@ -1,0 +1,102 @@
+package io.lightraft.backup.dump;
+
+import io.lightraft.sql.ParsedStatement;
+import io.lightraft.sql.QueuedStatement;
+import io.lightraft.sql.Session;
+import io.lightraft.sql.SqlEngine;
+import io.lightraft.sql.StatementQueue;
+import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.TransactionControl;
+import java.io.IOException;
+
+/**
+ * Runs a script of any length in the live database as one transaction, ignoring the script's own BEGIN and COMMIT.
+ * Confined to the request.
+ */
+final class ScriptTransaction {
+
+    private static final ParsedStatement BEGIN = ParsedStatement.of(SqlText.parse("BEGIN IMMEDIATE"));
+    private static final ParsedStatement COMMIT = ParsedStatement.of(SqlText.parse("COMMIT"));
+
+    private final SqlEngine engine;
+    private final Session session;
+    private final StatementQueue queue;
+    private StatementResult.Changed last = new StatementResult.Changed(0, 0);
+
+    ScriptTransaction(SqlEngine engine, Session session, ReadOptions options) {
+        this.engine = engine;
+        this.session = session;
+        queue = new StatementQueue(engine, session, () -> options);
+    }
+
+    /**
+     * Runs the whole script.
+     *
+     * @return the result of the last statement that wrote
+     * @throws SqlFailure at the first statement that fails
+     */
+    StatementResult.Changed run(Script script) throws IOException {
+        boolean begun = false;
+        boolean unfinished = false;
+        try {
+            for (String sql = script.next(); sql != null; sql = script.next()) {
+                ParsedStatement statement = ParsedStatement.of(script.parse(sql));
+                TransactionControl control = statement.control();
+                if (control.isBegin() || control.kind() == TransactionControl.Kind.COMMIT) {
+                    unfinished = control.isBegin();
+                    continue;
+                }
+                boolean isSetting = statement.kind() == Kind.SETTING; // some have no effect in a transaction
+                if (!begun && !isSetting && !statement.onlyReads()) {
+                    begun = true;
+                    queue.add(new ScriptStatement(BEGIN, script.line()));
+                }
+                queue.add(new ScriptStatement(statement, script.line()));
+            }
+            if (unfinished) {
+                throw script.unfinished();
+            }
+            if (begun) {
+                queue.add(new ScriptStatement(COMMIT, script.line()));
+            }
+            queue.flush();
+            return last;
+        } finally {
+            engine.close(session);
+        }
+    }
+
+    /** A statement whose failure ends the script. */
+    private final class ScriptStatement implements QueuedStatement {
+
+        private final ParsedStatement parsed;
+        private final int line;
+
+        ScriptStatement(ParsedStatement parsed, int line) {
+            this.parsed = parsed;
+            this.line = line;
+        }
+
+        @Override
+        public ParsedStatement parsed() {
+            return parsed;
+        }
+
+        @Override
+        public void changed(long rowsAffected, long lastInsertRowid) {
+            last = new StatementResult.Changed(rowsAffected, lastInsertRowid);
+        }
+
+        @Override
+        public void failed(int code, String message) {
+            throw code == SqlErrors.OUTCOME_UNKNOWN
+                    ? new SqlFailure(code, message)
+                    : Script.failure(code, message, line);
+        }
+    }
+}

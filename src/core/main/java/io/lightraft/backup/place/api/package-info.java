@@ -1,5 +1,0 @@
-/** The interface of a place that stores backups, and the helpers that its implementations share. */
-@NullMarked
-package io.lightraft.backup.place.api;
-
-import org.jspecify.annotations.NullMarked;

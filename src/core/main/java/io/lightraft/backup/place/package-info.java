@@ -1,9 +1,0 @@
-/**
- * Where backups are stored. {@link io.lightraft.backup.place.Places} opens what the user named: a folder, such as a mounted
- * disk, or a bucket of a store that speaks S3. With a key file, everything stored is encrypted. A file is stored completely
- * or not at all, also when its writer dies.
- */
-@NullMarked
-package io.lightraft.backup.place;
-
-import org.jspecify.annotations.NullMarked;

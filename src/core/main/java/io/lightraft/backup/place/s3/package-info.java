@@ -1,5 +1,0 @@
-/** Backups in stores that speak S3 over HTTP. */
-@NullMarked
-package io.lightraft.backup.place.s3;
-
-import org.jspecify.annotations.NullMarked;

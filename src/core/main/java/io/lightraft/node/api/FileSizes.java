@@ -1,4 +1,0 @@
-package io.lightraft.node.api;
-
-/** The size of the state's file before and after it was rewritten. */
-public record FileSizes(long bytesBefore, long bytesAfter) {}

@@ -1,0 +1,101 @@
+package io.lightraft.node.transport;
+
+import io.lightraft.common.NodeId;
+import io.lightraft.node.transport.peer.Lineage;
+import io.lightraft.node.transport.peer.PeerHeaders;
+import io.lightraft.node.transport.peer.PeerRefusedException;
+import io.lightraft.node.transport.stream.StreamHead;
+import jakarta.servlet.AsyncContext;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers single requests of peers, each kind at its own path. They may take long, so they run on threads of their own:
+ * those of the rpc port are for the streams.
+ */
+public final class PeerCallServlet extends HttpServlet {
+
+    /** The path for the statements of transactions, which run on the leader. */
+    public static final String TRANSACTION = "/raft/transaction";
+
+    private static final Logger log = LoggerFactory.getLogger(PeerCallServlet.class);
+    private static final int MAX_BODY_BYTES = 96 << 20;
+
+    /** Answers a question of a peer. */
+    public interface Handler {
+        byte[] handle(NodeId from, byte[] json) throws IOException;
+    }
+
+    /**
+     * A kind of question, and its handler.
+     *
+     * @param path a path below {@code /raft/}; a node that doesn't know it answers 404
+     */
+    public record Question(String path, Handler handler) {}
+
+    private final transient HttpTransport transport;
+    private final transient Handler handler;
+    private final transient Executor executor;
+
+    public PeerCallServlet(HttpTransport transport, Handler handler, Executor executor) {
+        this.transport = transport;
+        this.handler = handler;
+        this.executor = executor;
+    }
+
+    @Override
+    protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        long from;
+        try {
+            StreamHead.checkVersion(request::getHeader);
+            from = Long.parseLong(PeerHeaders.required(request::getHeader, PeerHeaders.FROM));
+            transport
+                    .check(
+                            PeerHeaders.decode(PeerHeaders.required(request::getHeader, PeerHeaders.CLUSTER)),
+                            from,
+                            Long.parseLong(PeerHeaders.required(request::getHeader, PeerHeaders.TO)),
+                            Lineage.of(request.getHeader(Lineage.HEADER)))
+                    .asked();
+        } catch (PeerRefusedException e) {
+            log.debug("Refusing a question from {}: {}", request.getRemoteAddr(), e.reason());
+            HttpTransport.refuse(response, e);
+            return;
+        } catch (IllegalArgumentException malformed) {
+            response.setStatus(HttpServletResponse.SC_BAD_REQUEST);
+            return;
+        }
+        byte[] json = request.getInputStream().readNBytes(MAX_BODY_BYTES);
+        AsyncContext context = request.startAsync();
+        context.setTimeout(0);
+        try {
+            executor.execute(() -> answer(context, NodeId.ofRaftId(from), json));
+        } catch (RejectedExecutionException e) {
+            response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+            context.complete();
+        }
+    }
+
+    private void answer(AsyncContext context, NodeId from, byte[] json) {
+        HttpServletResponse response = (HttpServletResponse) context.getResponse();
+        try {
+            byte[] reply = handler.handle(from, json);
+            response.setContentType("application/json");
+            response.setContentLength(reply.length);
+            response.getOutputStream().write(reply);
+        } catch (IOException e) {
+            log.debug("A question of a peer could not be answered: {}", e.toString());
+            response.setStatus(HttpServletResponse.SC_BAD_REQUEST);
+        } catch (RuntimeException | Error e) { // without an error status, the empty answer would count as a lost one
+            log.error("A question of a peer failed", e);
+            response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
+        } finally {
+            context.complete();
+        }
+    }
+}

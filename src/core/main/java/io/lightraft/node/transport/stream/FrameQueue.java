@@ -1,0 +1,138 @@
+package io.lightraft.node.transport.stream;
+
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.raft.api.Entry;
+import io.lightraft.raft.api.Message;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The frames that wait for one stream's sender. Many threads add, the sender removes. Bounded by count and by bytes. */
+final class FrameQueue {
+
+    /** How long a frame that can wait is held back. Usually the next entries come sooner. */
+    private static final int GATHER_MILLIS = 2;
+
+    private final int maxFrames;
+    private final long maxBytes;
+    private final ArrayDeque<Frame> frames = new ArrayDeque<>();
+    private long bytes;
+    private boolean overflowing;
+    /** Whether a frame is queued that can't wait for others. */
+    private boolean urgent;
+    /** Whether the sender keeps sleeping as long as no urgent frame is queued. */
+    private boolean patient;
+
+    private boolean woken;
+
+    FrameQueue(int maxFrames, long maxBytes) {
+        this.maxFrames = maxFrames;
+        this.maxBytes = maxBytes;
+    }
+
+    /**
+     * Adds a frame, or drops it if the queue is full.
+     *
+     * @param canWait whether the frame may wait a moment to go with the next one, which saves waking the sender and the
+     *     peer
+     * @return false only for the first frame that is dropped since the queue was last empty
+     */
+    synchronized boolean offer(Frame frame, boolean canWait) {
+        long size = approximateBytes(frame);
+        // A frame that is larger than the bound must still get through, alone.
+        if (frames.size() >= maxFrames || (!frames.isEmpty() && bytes + size > maxBytes)) {
+            boolean first = !overflowing;
+            overflowing = true;
+            return !first;
+        }
+        frames.add(frame);
+        bytes += size;
+        urgent |= !canWait;
+        if (urgent || !patient) {
+            notifyAll();
+        }
+        return true;
+    }
+
+    /** The next frame, or null at once when there is none. */
+    synchronized @Nullable Frame poll() {
+        Frame frame = frames.poll();
+        if (frame == null) {
+            overflowing = false;
+            urgent = false;
+        } else {
+            bytes -= approximateBytes(frame);
+        }
+        return frame;
+    }
+
+    /** The next frame, or null when none came within the time or {@link #wake} was called. */
+    synchronized @Nullable Frame poll(long waitMillis) throws InterruptedException {
+        patient = true;
+        boolean wasWoken = waitFor(() -> urgent, GATHER_MILLIS);
+        patient = false;
+        if (!wasWoken) {
+            waitFor(() -> !frames.isEmpty(), waitMillis);
+        }
+        return poll();
+    }
+
+    /** Waits, whatever is queued, until the time is over or {@link #wake} is called. */
+    synchronized void pause(long waitMillis) throws InterruptedException {
+        waitFor(() -> false, waitMillis);
+    }
+
+    /** Waits for the condition, the timeout or {@link #wake}. Returns whether {@link #wake} was called. */
+    private boolean waitFor(BooleanSupplier condition, long waitMillis) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+        long left = waitMillis;
+        while (!condition.getAsBoolean() && !woken && left > 0) {
+            wait(left);
+            left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+        }
+        boolean wasWoken = woken;
+        woken = false;
+        return wasWoken;
+    }
+
+    /** Ends the sender's current wait, or its next one if it isn't waiting. */
+    synchronized void wake() {
+        woken = true;
+        notifyAll();
+    }
+
+    synchronized void clear() {
+        frames.clear();
+        bytes = 0;
+        overflowing = false;
+        urgent = false;
+    }
+
+    /** Estimates the length of a frame's line. It has to be cheap, as it runs on the raft loop. */
+    static long approximateBytes(Frame frame) {
+        long payload = 0;
+        int items = 0;
+        if (frame instanceof Frame.Proposals proposals) {
+            items = proposals.commands().size();
+            for (byte[] command : proposals.commands()) {
+                payload += command.length;
+            }
+        } else if (frame instanceof Frame.Raft raft) {
+            List<Entry> entries = List.of();
+            if (raft.message() instanceof Message.AppendEntries append) {
+                entries = append.entries();
+            } else if (raft.message() instanceof Message.Propose propose) {
+                entries = propose.entries();
+            } else if (raft.message() instanceof Message.InstallSnapshot install) {
+                payload = install.snapshot().data().length;
+            }
+            items = entries.size();
+            for (Entry entry : entries) {
+                payload += entry.data().length;
+            }
+        }
+        return 100 + items * 20L + payload * 4 / 3;
+    }
+}

@@ -1,0 +1,308 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.node.api.state.StateMachine.DiskSpaceWaiter;
+import io.lightraft.sql.apply.EntryRunner.DecodedEntry;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.WriteAheadLog;
+import io.lightraft.sql.connection.WriteGate;
+import io.lightraft.sql.table.AppliedState;
+import io.lightraft.sql.table.CommandParts;
+import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.text.SqlHead;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies entries in batches, one transaction per batch, and writes the applied index in the same transaction. Batch
+ * boundaries never affect a result. An entry whose outcome would depend on them (deferred keys are checked at COMMIT)
+ * gets its own transaction. If one entry's failure rolls back the transaction, the batch is redone one entry at a time.
+ * Confined to the apply worker.
+ */
+final class BatchApplier {
+
+    private static final Set<String> DEFINITIONS = Set.of("CREATE", "ALTER", "DROP");
+
+    private final OpenDatabase database;
+    private final EntryRunner entries;
+    private final SqliteHashes hashes;
+    private final WriteGate gate;
+    private final WriteAheadLog writeAheadLog;
+    private long applying;
+    private @Nullable DiskSpaceWaiter diskSpaceWaiter;
+
+    BatchApplier(OpenDatabase database, SqliteHashes hashes, WriteGate gate) {
+        this.database = database;
+        this.hashes = hashes;
+        writeAheadLog = new WriteAheadLog(database.file());
+        this.gate = gate;
+        entries = new EntryRunner(database);
+    }
+
+    /** Sets the waiter to call when the disk is full. Without one, a full disk is a failure. */
+    void onFullDisk(DiskSpaceWaiter waiter) {
+        diskSpaceWaiter = waiter;
+    }
+
+    /** Returns the index of the entry that was started last. */
+    long applying() {
+        return applying;
+    }
+
+    /**
+     * Applies a batch. The caller must hold the write gate.
+     *
+     * @param results receives the results of every committed entry, even if a later entry fails; null for an entry
+     *     without a command, as the API specifies
+     */
+    void applyAll(List<CommittedEntry> batch, List<List<StatementResult>> results) throws SQLException {
+        List<DecodedEntry> together = new ArrayList<>();
+        for (CommittedEntry entry : batch) {
+            if (entry.index() <= database.state().index()) {
+                results.add(null);
+                continue;
+            }
+            applying = entry.index();
+            DecodedEntry work = entries.work(entry);
+            boolean alone = needsOwnTransaction(work);
+            if (alone || !together.isEmpty() && !settings(together.get(0)).equals(settings(work))) {
+                apply(together, results);
+                together.clear();
+            }
+            if (alone) {
+                DecodedEntry whole = entries.assemble(work);
+                long schemaVersion = schemaVersion(whole);
+                apply(List.of(whole), results);
+                afterOwnTransaction(whole, schemaVersion);
+            } else {
+                together.add(work);
+            }
+        }
+        apply(together, results);
+        writeAheadLog.afterBatch(database.writer());
+    }
+
+    /**
+     * Applies an entry as a failed write, which still records its idempotency key and counts in the running hash. The
+     * result is on disk when this returns.
+     */
+    List<StatementResult> fail(CommittedEntry entry) throws SQLException {
+        DecodedEntry work = entries.givenUp(entry);
+        database.writer().execute("PRAGMA synchronous = FULL");
+        List<List<StatementResult>> results = new ArrayList<>(1);
+        apply(List.of(work), results);
+        database.reopen(); // restores the usual setting, and reads the newly refused statements
+        gate.nextGeneration();
+        return results.get(0);
+    }
+
+    private Settings settings(DecodedEntry work) {
+        Settings own = work.command() == null ? null : work.command().session().settings();
+        return own != null ? own : database.limits().settings();
+    }
+
+    private void begin(DecodedEntry work) throws SQLException {
+        if (database.writer().needsReopen()) {
+            database.reopen();
+        } else if (work.recounted().get()) {
+            database.readSchemaAnew(); // drops the statements that virtual tables keep prepared
+        }
+        database.writer().settings().use(settings(work));
+        database.writer().begin();
+    }
+
+    private boolean needsOwnTransaction(DecodedEntry work) {
+        Command command = work.command();
+        if (command instanceof Command.Write
+                || command instanceof Command.Transaction && !work.heads().isEmpty()) {
+            return database.hasDeferredKeys()
+                    || settings(work).has(Setting.DEFER_FOREIGN_KEYS)
+                    || work.heads().stream().anyMatch(BatchApplier::affectsLaterEntries);
+        }
+        return command != null && !(command instanceof Command.Part);
+    }
+
+    private static boolean affectsLaterEntries(SqlHead head) {
+        return head.changesSchema()
+                || head.verb().equals("PRAGMA")
+                || CommandExecutor.OF_SAVEPOINTS.contains(head.verb());
+    }
+
+    /** Returns the schema's version, or -1 unless it shows all that the entry can change for other connections. */
+    private long schemaVersion(DecodedEntry work) throws SQLException {
+        List<String> verbs = work.heads().stream()
+                .filter(head -> head.changesSchema() || head.verb().equals("PRAGMA"))
+                .map(SqlHead::verb)
+                .toList();
+        return !verbs.isEmpty() && DEFINITIONS.containsAll(verbs)
+                ? database.writer().number("PRAGMA main.schema_version")
+                : -1;
+    }
+
+    /** @param schemaVersion before the entry */
+    private void afterOwnTransaction(DecodedEntry work, long schemaVersion) throws SQLException {
+        Command command = work.command();
+        if (command instanceof Command.HashContent) {
+            hashes.hashContent();
+            return;
+        }
+        boolean changedCluster = command instanceof Command.ChangeSettings
+                || command instanceof Command.Register
+                || command instanceof Command.RaiseRules;
+        boolean changedSchema = database.executor().hasChangedSchema();
+        if (changedCluster
+                || database.writer().needsReopen()
+                || database.writer().number("SELECT count(*) FROM sqlite_temp_schema") > 1) { // one is Lightraft's
+            database.reopen();
+        } else if (changedSchema || database.executor().hasChangedSetting()) {
+            database.readSchemaAnew();
+        }
+        // The version stays after TEMP objects, and after CREATE TABLE IF NOT EXISTS for a table that exists.
+        if (changedCluster || changedSchema && (schemaVersion < 0 || schemaVersion != schemaVersion(work))) {
+            gate.nextGeneration(); // every concurrent transaction that has written conflicts
+        }
+    }
+
+    private void apply(List<DecodedEntry> batch, List<List<StatementResult>> results) throws SQLException {
+        if (batch.isEmpty()) {
+            return;
+        }
+        List<List<StatementResult>> done = transactionWithRetries(batch);
+        while (done == null && batch.size() == 1) {
+            done = transactionWithRetries(batch); // again; the statement that lost it now just fails
+        }
+        if (done != null) {
+            results.addAll(done);
+            return;
+        }
+        for (DecodedEntry work : batch) {
+            apply(List.of(work), results);
+        }
+    }
+
+    /**
+     * Applies a batch in one transaction. Returns null, with nothing changed, if an entry rolled the transaction back
+     * or COMMIT refused it.
+     */
+    private @Nullable List<List<StatementResult>> transaction(List<DecodedEntry> batch) throws SQLException {
+        DecodedEntry first = batch.get(0);
+        if (first.command() instanceof Command.Load load && first.refused().isEmpty()) {
+            return load(first, load);
+        }
+        List<List<StatementResult>> done = new ArrayList<>(batch.size());
+        List<AppliedState> states = new ArrayList<>(batch.size());
+        AppliedState next = database.state();
+        begin(batch.get(0));
+        try {
+            for (DecodedEntry work : batch) {
+                applying = work.entry().index();
+                CommandExecutor.CommandOutcome outcome = entries.execute(work, next);
+                boolean conflict = outcome != null && outcome.is(Replay.CONFLICT);
+                if (batch.size() > 1 && (conflict || changedPlanning(work))) {
+                    database.writer().rollback();
+                    return null;
+                } else if (conflict) {
+                    database.writer().rollback();
+                    begin(work);
+                }
+                if (work.parts() != null) {
+                    CommandParts.remove(database.writer(), work.parts());
+                }
+                if (work.givenUp()) {
+                    entries.refuseFromNowOn(work);
+                }
+                next = entries.after(next, work, outcome);
+                states.add(next);
+                done.add(outcome == null ? null : outcome.results());
+            }
+            InternalTables.write(database.writer(), next);
+        } catch (CommandExecutor.TransactionLost lost) {
+            database.writer().rollback();
+            return null;
+        }
+        try {
+            database.writer().commit();
+        } catch (SQLException e) {
+            List<StatementResult> results = done.get(0);
+            if (batch.size() > 1 || results == null || !SqlErrors.isPrimary(e, SqlErrors.CONSTRAINT)) {
+                throw e;
+            }
+            database.writer().rollback();
+            batch.get(0).refused().addAll(Collections.nCopies(results.size(), SqlErrors.failed(e)));
+            return null;
+        }
+        database.committed(next);
+        hashes.applied(states);
+        return done;
+    }
+
+    /** Whether a transaction has left the connection so that later entries would be planned differently. */
+    private boolean changedPlanning(DecodedEntry work) {
+        return work.command() instanceof Command.Transaction
+                && database.writer().needsReopen();
+    }
+
+    /** Replaces the whole database with a loaded one. Like {@link #transaction}, returns null if it was refused. */
+    private @Nullable List<List<StatementResult>> load(DecodedEntry work, Command.Load load) throws SQLException {
+        applying = work.entry().index();
+        List<StatementResult> done = List.of(StatementResult.NOTHING);
+        AppliedState before = database.state();
+        AppliedState next = entries.after(before, work, CommandExecutor.CommandOutcome.of(done, before));
+        StatementResult.Failed refusal = new LoadedDatabase(database, load)
+                .replacePresent(next, work.parts() == null ? null : work.parts().command());
+        if (refusal != null) {
+            work.refused().add(refusal);
+            return null;
+        }
+        gate.nextGeneration();
+        return List.of(done);
+    }
+
+    /**
+     * Runs {@link #transaction}, and retries while the disk is full or another program has the file locked. Neither may
+     * ever become an entry's result.
+     */
+    private @Nullable List<List<StatementResult>> transactionWithRetries(List<DecodedEntry> batch) throws SQLException {
+        DiskSpaceWaiter waiter = diskSpaceWaiter;
+        boolean waits = false;
+        try {
+            while (true) {
+                try {
+                    return transaction(batch);
+                } catch (SQLException e) {
+                    boolean locked = SqlErrors.isPrimary(e, SqlErrors.BUSY);
+                    if (waiter == null || !locked && !SqlErrors.isDiskFull(e)) {
+                        throw e;
+                    }
+                    waits = waiter.awaitDiskSpace(impediment(locked), !waits);
+                    if (!waits) { // the node is stopping
+                        throw e;
+                    }
+                }
+            }
+        } finally {
+            if (waiter != null && waits) {
+                waiter.diskSpaceFound(); // also if another failure ends the wait
+            }
+        }
+    }
+
+    /** Rolls back the transaction, and returns a message that says what is blocking it. */
+    private String impediment(boolean locked) throws SQLException {
+        database.writer().rollback();
+        database.readSchemaAnew(); // a rolled back ANALYZE leaves its statistics in the connection
+        String entries = " entries from index " + (database.state().index() + 1);
+        return (locked
+                        ? "another program holds a lock on the database: it keeps" + entries + " from "
+                        : "disk full: no room to apply" + entries + " to ")
+                + database.file();
+    }
+}

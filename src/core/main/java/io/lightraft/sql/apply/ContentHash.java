@@ -1,0 +1,100 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.Cursor;
+import io.lightraft.sql.connection.ViewColumns;
+import io.lightraft.sql.function.LongTextFunctions;
+import io.lightraft.sql.table.RunningHash;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * Computes a hash of everything in a database that users can see: the schema, and the rows of every table in key order.
+ * The physical layout may differ between equal databases and doesn't count: free pages, and the segments of a full-text
+ * index, which depend on where transactions ended. But all indexes must match their tables, so the findings of SQLite's
+ * integrity check go into the hash. Lightraft's own tables are left out.
+ */
+final class ContentHash {
+
+    private static final String SCHEMA = "SELECT type, name, tbl_name, sql FROM sqlite_schema"
+            + " WHERE tbl_name NOT LIKE '\\_lightraft\\_%' ESCAPE '\\' ORDER BY type, name";
+
+    /**
+     * Builds one query per table. Skips dbstat tables, which would expose the file's layout. Sorts the statistics
+     * tables, because ANALYZE visits tables in whatever order its connection learned of them.
+     */
+    private static final String TABLES = """
+            SELECT CASE
+                WHEN l.name LIKE 'sqlite\\_stat%' ESCAPE '\\' THEN 'SELECT * FROM ' || l.name || ' ORDER BY 1, 2, 3'
+                ELSE iif(l.wr, 'SELECT * FROM "', 'SELECT rowid, * FROM "') || replace(l.name, '"', '""') || '"'
+                  || iif(l.type = 'table', ' NOT INDEXED', iif(l.wr, '', ' ORDER BY rowid')) END
+            FROM pragma_table_list l JOIN sqlite_schema s ON s.name = l.name AND s.type = 'table'
+            WHERE l.schema = 'main' AND l.type IN ('table', 'virtual') AND s.sql NOT LIKE '%USING dbstat%'
+              AND l.name NOT LIKE '\\_lightraft\\_%' ESCAPE '\\'
+            ORDER BY l.name""";
+
+    /** Lists what the integrity check finds, except for CHECK constraints: they might depend on the time. */
+    private static final String DAMAGE = "SELECT integrity_check FROM pragma_integrity_check"
+            + " WHERE integrity_check <> 'ok' AND integrity_check NOT LIKE 'CHECK constraint failed%'";
+
+    private final Connection connection;
+    private long hash;
+
+    private ContentHash(Connection connection) {
+        this.connection = connection;
+    }
+
+    /**
+     * Prepares a new reader for hashing. Replaces SQLite's text functions, which can take hours on long texts in an
+     * index and can't be interrupted.
+     */
+    static void prepare(SQLiteConnection reader, ClusterLimits limits) throws SQLException {
+        LongTextFunctions.replaceAllButLike(
+                reader, Math.max(limits.maxValueBytes(), ClusterLimits.DEFAULT.maxValueBytes()));
+        LongTextFunctions.replaceLike(reader);
+    }
+
+    /**
+     * Hashes the database, reading everything once in the connection's open transaction.
+     *
+     * @return 16 hexadecimal digits; an unreadable database gets a different hash than a readable one
+     */
+    static String of(Connection connection) throws SQLException {
+        ContentHash content = new ContentHash(connection);
+        content.add(SCHEMA, row -> {});
+        ViewColumns.learn(connection);
+        List<String> tables = new ArrayList<>();
+        content.add(TABLES, row -> tables.add(String.valueOf(row[0])));
+        for (String table : tables) {
+            content.add(table, row -> {});
+        }
+        content.add(DAMAGE, row -> {});
+        return String.format("%016x", content.hash);
+    }
+
+    /**
+     * Adds a query's rows to the hash. An error is hashed too, except an interrupt, which says nothing about the data.
+     */
+    private void add(String query, Consumer<@Nullable Object[]> reader) throws SQLException {
+        hash = RunningHash.foldValues(hash, query);
+        try (PreparedStatement select = connection.prepareStatement(query);
+                Cursor cursor = new Cursor(select)) {
+            for (@Nullable Object[] row = cursor.next(); row != null; row = cursor.next()) {
+                hash = RunningHash.foldValues(hash, row);
+                reader.accept(row);
+            }
+        } catch (SQLException e) {
+            if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
+                throw e;
+            }
+            hash = RunningHash.foldValues(hash, SqlErrors.message(e));
+        }
+    }
+}

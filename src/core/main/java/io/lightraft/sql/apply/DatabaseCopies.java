@@ -1,0 +1,247 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.node.api.state.StateMachine;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.Directories;
+import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.text.Token;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
+
+/** Makes, inspects and installs whole copies of a database file, also while it is being written. Thread-safe. */
+public final class DatabaseCopies {
+
+    private static final int WHOLE_FILE = -1;
+
+    /** Space to leave free for the log and the database, which matter more than a copy. */
+    private static final long MIN_FREE_DISK_BYTES = 16 << 20;
+
+    /** The start of SQLite's message about damaged pages. It comes before any messages about rows. */
+    private static final String OF_PAGES = "*** in database";
+
+    private DatabaseCopies() {}
+
+    /**
+     * Copies a database while it is being written, and returns the last entry applied in the copy. Copies in one step,
+     * within one read snapshot: a backup in several steps would restart on every write.
+     */
+    static StateMachine.AppliedPosition copy(Path file, Path target, ClusterLimits limits) throws IOException {
+        checkDiskSpace(Files.size(file), Directories.of(target));
+        try (SQLiteConnection source = SqliteConnections.openReader(file, limits)) {
+            int code = source.getDatabase().backup("main", target.toString(), null, 0, 0, WHOLE_FILE);
+            if (code != 0) {
+                throw new IOException(
+                        "SQLite could not copy " + file + " to " + target + " (result code " + code + ")");
+            }
+        } catch (SQLException e) {
+            throw new IOException("can't copy " + file + ": " + SqlErrors.message(e), e);
+        }
+        return read(target, false);
+    }
+
+    /**
+     * Checks that a directory has space for a file of the given length.
+     *
+     * @throws IOException if it doesn't
+     */
+    public static void checkDiskSpace(long bytes, Path directory) throws IOException {
+        long room = Files.getFileStore(directory).getUsableSpace() - MIN_FREE_DISK_BYTES;
+        if (bytes > room) {
+            throw new IOException(
+                    "a copy of " + (bytes >> 20) + " MiB has no room in " + directory + ": make room there");
+        }
+    }
+
+    /**
+     * Copies a database without its free pages. Rowids stay the same, which a VACUUM in place does not guarantee.
+     *
+     * @return the size of the original in bytes, including its free pages
+     */
+    public static long rewrite(Path file, Path target) throws IOException {
+        try (SQLiteConnection source = SqliteConnections.openReadOnly(file);
+                PreparedStatement vacuum = source.prepareStatement("VACUUM INTO ?")) {
+            JdbcTemplate pragmas = SqliteConnections.jdbc(source);
+            long pageBytes = SqliteConnections.number(pragmas, "PRAGMA page_size");
+            long pages = SqliteConnections.number(pragmas, "PRAGMA page_count");
+            long freePages = SqliteConnections.number(pragmas, "PRAGMA freelist_count");
+            checkDiskSpace((pages - freePages) * pageBytes, Directories.of(target));
+            vacuum.setString(1, target.toString());
+            vacuum.execute();
+            keepPlacesInSchema(source, target);
+            return pages * pageBytes;
+        } catch (SQLException e) {
+            throw new IOException("can't rewrite " + file + ": " + SqlErrors.message(e), e);
+        }
+    }
+
+    /**
+     * Restores the order of the schema's rows in a copy. VACUUM puts tables first, so a write that reads the schema
+     * would see a different order on this node.
+     */
+    private static void keepPlacesInSchema(SQLiteConnection source, Path target) throws SQLException {
+        try (SQLiteConnection copy = SqliteConnections.open(target.toString(), new SQLiteConfig())) {
+            JdbcTemplate schema = SqliteConnections.jdbc(copy);
+            keepSequence(SqliteConnections.jdbc(source), schema);
+            schema.execute("PRAGMA writable_schema = ON");
+            schema.execute("BEGIN");
+            schema.execute("UPDATE sqlite_schema SET rowid = -rowid"); // frees the original rowids
+            SqliteConnections.jdbc(source).query("SELECT rowid, type, name FROM sqlite_schema", row -> {
+                schema.update(
+                        "UPDATE sqlite_schema SET rowid = ? WHERE type = ? AND name = ?",
+                        row.getLong(1),
+                        row.getString(2),
+                        row.getString(3));
+            });
+            schema.execute("COMMIT");
+        }
+    }
+
+    /**
+     * Restores sqlite_sequence in a copy. VACUUM drops it if no table has AUTOINCREMENT any more, and a write that
+     * names it would then fail on this node only.
+     */
+    private static void keepSequence(JdbcTemplate source, JdbcTemplate copy) {
+        String find = "SELECT count(*) FROM sqlite_schema WHERE name = 'sqlite_sequence'";
+        if (SqliteConnections.number(source, find) > SqliteConnections.number(copy, find)) {
+            copy.execute("CREATE TABLE _lightraft_sequence(id INTEGER PRIMARY KEY AUTOINCREMENT)"); // creates it
+            copy.execute("DROP TABLE _lightraft_sequence");
+            source.query("SELECT rowid, name, seq FROM sqlite_sequence", row -> {
+                copy.update(
+                        "INSERT INTO sqlite_sequence(rowid, name, seq) VALUES(?, ?, ?)",
+                        row.getLong(1),
+                        row.getObject(2),
+                        row.getObject(3));
+            });
+        }
+    }
+
+    /**
+     * Turns a copy into the database as users know it: drops Lightraft's own tables, erases their content from the
+     * file, and leaves no write-ahead log.
+     */
+    public static void removeInternalTables(Path copy) throws IOException {
+        try (SQLiteConnection connection = SqliteConnections.open(copy.toString(), new SQLiteConfig())) {
+            JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
+            jdbc.execute("PRAGMA journal_mode = DELETE");
+            jdbc.execute("PRAGMA journal_mode = OFF"); // a half-finished copy is thrown away anyway
+            jdbc.execute("PRAGMA synchronous = OFF");
+            jdbc.execute("PRAGMA secure_delete = ON");
+            jdbc.queryForList(
+                            "SELECT 'DROP TABLE \"' || name || '\"' FROM sqlite_schema WHERE type = 'table'"
+                                    + " AND name LIKE '\\_lightraft\\_%' ESCAPE '\\'",
+                            String.class)
+                    .forEach(jdbc::execute);
+        } catch (SQLException | DataAccessException e) {
+            throw new IOException("can't prepare " + copy + ": " + NodeFault.reason(e), e);
+        }
+    }
+
+    /**
+     * Checks a copy for damaged pages only. Other findings don't matter, because the source has the same rows. For
+     * example, SQLite calls a full-text index malformed if it hasn't been built yet.
+     */
+    private static void checkPages(JdbcTemplate jdbc) throws IOException {
+        String verdict;
+        try {
+            verdict = quickCheck(jdbc, "1");
+        } catch (DataAccessException e) {
+            if (!(e.getCause() instanceof SQLException sql) || !SqlErrors.isPrimary(sql, SqlErrors.ERROR)) {
+                throw e;
+            }
+            // A virtual table can't be opened, because the table it reads from is gone. Check the others one by one.
+            verdict =
+                    jdbc
+                            .queryForList(
+                                    "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0",
+                                    String.class)
+                            .stream()
+                            .map(table -> quickCheck(jdbc, Token.quoted(table)))
+                            .filter(found -> found.startsWith(OF_PAGES))
+                            .findFirst()
+                            .orElse("ok");
+        }
+        if (verdict.startsWith(OF_PAGES)) {
+            throw new IOException("it is damaged: " + verdict);
+        }
+    }
+
+    private static String quickCheck(JdbcTemplate jdbc, String what) {
+        return "" + jdbc.queryForObject("PRAGMA quick_check(" + what + ")", String.class);
+    }
+
+    /**
+     * Returns the last entry applied in a copy.
+     *
+     * @param check whether to check all of its pages too
+     */
+    static StateMachine.AppliedPosition read(Path copy, boolean check) throws IOException {
+        try (SQLiteConnection connection = SqliteConnections.openCopy(copy)) {
+            JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
+            if (check) {
+                checkPages(jdbc);
+            }
+            InternalTables.checkFormat(jdbc);
+            return InternalTables.applied(jdbc);
+        } catch (IOException | SQLException | DataAccessException | IllegalStateException e) {
+            throw new IOException("can't read " + copy + ": " + NodeFault.reason(e), e);
+        }
+    }
+
+    /** Deletes a copy, and any journal files that SQLite left next to it. */
+    public static void delete(Path copy) throws IOException {
+        Files.deleteIfExists(copy);
+        deleteJournals(copy);
+    }
+
+    /** Deletes the files that SQLite keeps next to a database. */
+    public static void deleteJournals(Path file) throws IOException {
+        for (Path journal : journals(file)) {
+            Files.deleteIfExists(journal);
+        }
+    }
+
+    /** Returns the files that SQLite may keep next to a database, whether they exist or not. */
+    public static List<Path> journals(Path file) {
+        return List.of(Path.of(file + "-journal"), Path.of(file + "-wal"), Path.of(file + "-shm"));
+    }
+
+    /** Syncs a finished file, and durably renames it to its final name. */
+    public static void place(Path finished, Path file) throws IOException {
+        sync(finished);
+        Files.move(finished, file, StandardCopyOption.ATOMIC_MOVE);
+        sync(Directories.of(file));
+    }
+
+    /**
+     * Replaces a file that nobody has open. After a crash, either the old or the new file is there, complete. The old
+     * write-ahead log is deleted first, because next to the new file it would bring back old content.
+     */
+    static void replace(Path file, Path replacement) throws IOException {
+        Files.deleteIfExists(Path.of(file + "-wal"));
+        Files.deleteIfExists(Path.of(file + "-shm"));
+        sync(Directories.of(file));
+        Files.move(replacement, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        sync(Directories.of(file));
+    }
+
+    /** Syncs a file, or the entries of a directory, to disk. */
+    static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+}

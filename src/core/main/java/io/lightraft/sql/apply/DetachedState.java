@@ -1,0 +1,104 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.node.api.state.FailedEntryException;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
+import io.lightraft.node.api.state.UnappliableEntryException;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.table.AppliedState;
+import io.lightraft.sql.table.InternalTables;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.dao.DataAccessException;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteJDBCLoader;
+
+/** A copy of the database outside any node, as in a restore, to which later entries can be applied. Not thread-safe. */
+public final class DetachedState implements AutoCloseable {
+
+    private final SqliteStateMachine machine;
+
+    private DetachedState(SqliteStateMachine machine) {
+        this.machine = machine;
+    }
+
+    /**
+     * Opens a copy of the database.
+     *
+     * @throws IOException if it is damaged, or was written by a newer release
+     */
+    public static DetachedState open(Path copy) throws IOException {
+        DatabaseCopies.read(copy, false);
+        try {
+            SqliteStateMachine machine = SqliteStateMachine.open(copy, ClusterLimits.DEFAULT);
+            machine.suspendHashes();
+            return new DetachedState(machine);
+        } catch (NodeFault e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    public AppliedPosition applied() {
+        return machine.applied();
+    }
+
+    /**
+     * Applies entries to the copy.
+     *
+     * @throws IOException if the disk is full or fails, or this machine or release can't apply the entries
+     */
+    public void apply(List<CommittedEntry> entries) throws IOException {
+        try {
+            machine.applyAll(entries);
+        } catch (FailedEntryException | UnappliableEntryException | NodeFault e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Makes the copy the initial state of a new cluster. */
+    public void begin(AppliedPosition beginning, UUID lineage) throws IOException {
+        try {
+            machine.database().recover(beginning, lineage);
+        } catch (SQLException e) {
+            throw new IOException("can't write to " + machine.file() + ": " + SqlErrors.message(e), e);
+        }
+    }
+
+    /** Closes the file, which is then complete without a write-ahead log. */
+    @Override
+    public void close() {
+        machine.close();
+    }
+
+    /** Returns the version of SQLite that this process uses. */
+    public static String sqliteRelease() {
+        return SQLiteJDBCLoader.getVersion();
+    }
+
+    /** Reads the state that a copy had when it was made. */
+    public static AppliedState stateOf(Path copy) throws IOException {
+        try (SQLiteConnection connection = SqliteConnections.openCopy(copy)) {
+            return InternalTables.readState(SqliteConnections.jdbc(connection));
+        } catch (SQLException | DataAccessException e) {
+            throw new IOException("can't read " + copy + ": " + NodeFault.reason(e), e);
+        }
+    }
+
+    /**
+     * Returns a hash of everything that users can see in a copy. Equal copies have equal hashes. Reads the whole file.
+     */
+    public static String contentHash(Path copy) throws IOException {
+        try (SQLiteConnection connection = SqliteConnections.openReader(copy, ClusterLimits.DEFAULT)) {
+            ContentHash.prepare(connection, ClusterLimits.DEFAULT);
+            return ContentHash.of(connection);
+        } catch (SQLException e) {
+            throw new IOException("can't read " + copy + ": " + SqlErrors.message(e), e);
+        }
+    }
+}

@@ -1,0 +1,275 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.node.api.Member;
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.node.api.state.EntryHeader;
+import io.lightraft.node.api.state.UnappliableEntryException;
+import io.lightraft.sql.apply.CommandExecutor.CommandOutcome;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.table.AppliedState;
+import io.lightraft.sql.table.CommandParts;
+import io.lightraft.sql.table.IdempotencyStore;
+import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.table.RunningHash;
+import io.lightraft.sql.text.SqlHead;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** Applies one entry of the log to the database, within an open transaction. Confined to the apply worker. */
+final class EntryRunner {
+
+    private static final StatementResult PARTS_MISSING = new StatementResult.Failed(
+            SqlErrors.NOT_DONE, "nothing more of the write came for an hour, and it was dropped. Send it again.");
+
+    private static final int KNOWS_REFUSED_STATEMENTS = 4;
+    private static final int MAX_SHORT_TRANSACTION = 1_000;
+
+    private final OpenDatabase database;
+
+    EntryRunner(OpenDatabase database) {
+        this.database = database;
+    }
+
+    /**
+     * An entry, its decoded command, and what earlier attempts to apply it have found.
+     *
+     * @param command null if there is nothing to run
+     * @param heads the head of each statement, if the command is a {@link Command.Write} or a short transaction
+     * @param parts the parts that the command was assembled from; null if it came in one piece
+     * @param lost the statements known to roll back the transaction, as in {@link CommandExecutor#execute}
+     * @param recounted whether its steps are being counted again, on a connection without earlier prepared statements
+     * @param refused the results, once COMMIT has refused the whole entry; otherwise empty
+     * @param givenUp whether no node can apply the entry, so that it is refused without being run
+     */
+    record DecodedEntry(
+            CommittedEntry entry,
+            @Nullable Command command,
+            List<SqlHead> heads,
+            Command.@Nullable Assembled parts,
+            Map<Integer, StatementResult.Failed> lost,
+            AtomicBoolean recounted,
+            List<StatementResult> refused,
+            boolean givenUp) {
+
+        DecodedEntry(CommittedEntry entry, @Nullable Command command, Command.@Nullable Assembled parts) {
+            this(entry, command, heads(command), parts, new HashMap<>(), new AtomicBoolean(), new ArrayList<>(), false);
+        }
+
+        private static List<SqlHead> heads(@Nullable Command command) {
+            boolean isShort = command instanceof Command.Transaction some && some.statements() instanceof List;
+            List<SqlHead> heads = new ArrayList<>();
+            if (command instanceof Command.Write || command instanceof Command.Transaction && isShort) {
+                command.forEachStatement(statement -> heads.add(SqlHead.of(statement.sql())));
+            }
+            return heads;
+        }
+    }
+
+    /**
+     * Decodes an entry.
+     *
+     * @throws UnappliableEntryException if this release can't read it
+     */
+    DecodedEntry work(CommittedEntry entry) {
+        EntryHeader header = entry.header();
+        if (header == null || database.skips(entry.index())) {
+            return new DecodedEntry(entry, null, null);
+        }
+        try {
+            if (header.formatVersion() != EntryHeader.FORMAT_VERSION) {
+                throw new IllegalArgumentException("entry format version " + header.formatVersion()
+                        + " is not known to this release (it knows " + EntryHeader.FORMAT_VERSION
+                        + "); start a newer release");
+            }
+            Command command = CommandCodec.decode(entry.command());
+            if (command instanceof Command.RaiseRules raise && raise.version() > Rules.NEWEST.version()) {
+                throw new IllegalArgumentException(
+                        "from here on the cluster goes by rules of version " + raise.version()
+                                + ", which this release does not know (it knows " + Rules.NEWEST.version()
+                                + "); start a newer release");
+            }
+            return new DecodedEntry(entry, withStatements(command), null);
+        } catch (IllegalArgumentException e) {
+            throw new UnappliableEntryException(entry.index(), String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Decodes the statements of a short transaction, which are otherwise decoded each time they are read. */
+    private static Command withStatements(Command command) {
+        if (!(command instanceof Command.Transaction lazy) || lazy.count() > MAX_SHORT_TRANSACTION) {
+            return command;
+        }
+        List<RecordedStatement> statements = new ArrayList<>(lazy.count());
+        lazy.statements().forEach(statements::add);
+        return new Command.Transaction(
+                lazy.session(), lazy.key(), lazy.base(), lazy.digest(), lazy.count(), statements);
+    }
+
+    /**
+     * Returns the work for an entry that was given up. A command that came in parts is not assembled, because that may
+     * be the very thing no node can do. So its idempotency key is not remembered.
+     */
+    DecodedEntry givenUp(CommittedEntry entry) {
+        Command command = work(entry).command();
+        Command.Assembled parts = command instanceof Command.Assembled whole ? whole : null;
+        List<StatementResult> result = List.of(RefusedStatements.failure(entry.index()));
+        return new DecodedEntry(
+                entry, command, DecodedEntry.heads(command), parts, Map.of(), new AtomicBoolean(), result, true);
+    }
+
+    /**
+     * Records the statements of a given-up entry as refused. This also locks out older releases, which don't know about
+     * refused statements and would run them and the entry.
+     */
+    void refuseFromNowOn(DecodedEntry work) throws SQLException {
+        WriteConnection writer = database.writer();
+        InternalTables.raise(writer, KNOWS_REFUSED_STATEMENTS);
+        if (work.command() != null) {
+            RefusedStatements.add(writer, work.entry().index(), work.command());
+        }
+    }
+
+    /** If the entry says that all parts of a command have arrived, returns the work for the assembled command. */
+    DecodedEntry assemble(DecodedEntry work) throws SQLException {
+        if (!(work.command() instanceof Command.Assembled whole)
+                || !CommandParts.areComplete(database.writer(), whole)) {
+            return work;
+        }
+        Command command = CommandCodec.decode(CommandParts.read(database.writer(), whole));
+        return new DecodedEntry(work.entry(), command, whole);
+    }
+
+    /**
+     * Runs an entry's command within the open transaction.
+     *
+     * @param from the state before the entry
+     * @return null if the entry holds nothing to run
+     */
+    @Nullable
+    CommandOutcome execute(DecodedEntry work, AppliedState from) throws TransactionLost, SQLException {
+        List<Member> members = work.entry().members();
+        if (members != null) {
+            InternalTables.write(database.writer(), members);
+        }
+        Command command = work.command();
+        EntryHeader header = work.entry().header();
+        if (command == null || header == null) {
+            return null;
+        }
+        if (InternalTables.isIncomplete(database.lineage())) {
+            InternalTables.complete(database.writer(), database.lineage(), header.seed());
+        }
+        IdempotencyKey key = command.key();
+        long clockMillis = database.keys().advance(from.logClockMillis(), header.clockMillis());
+        CommandParts.passTime(database.writer(), from.logClockMillis(), clockMillis);
+        List<StatementResult> first = key == null ? null : database.keys().find(key, clockMillis);
+        if (first != null) {
+            return CommandOutcome.of(forEach(command, first), from);
+        }
+        CommandOutcome outcome = work.refused().isEmpty()
+                ? runCommand(work, command, header, from, clockMillis)
+                : new CommandOutcome(work.refused(), from.lastInsertRowid(), 0, false);
+        if (key != null && !outcome.is(StatementRunner.TOO_HEAVY) && !outcome.is(Replay.CONFLICT)) {
+            boolean atomic = !(command instanceof Command.Write write) || write.mode() == Command.Mode.ATOMIC;
+            database.keys().remember(key, outcome.results(), atomic, clockMillis);
+        }
+        return outcome;
+    }
+
+    /** Returns the remembered results of a command. If they were too long to keep, says so once for each statement. */
+    private static List<StatementResult> forEach(Command command, List<StatementResult> first) {
+        return first.size() == 1
+                        && command instanceof Command.Write write
+                        && first.get(0) instanceof StatementResult.Failed failed
+                        && failed.code() == IdempotencyStore.NOT_KEPT
+                ? Collections.nCopies(write.statements().size(), failed)
+                : first;
+    }
+
+    private CommandOutcome runCommand(
+            DecodedEntry work, Command command, EntryHeader header, AppliedState from, long clockMillis)
+            throws TransactionLost, SQLException {
+        WriteConnection writer = database.writer();
+        if (command instanceof Command.Write write) {
+            try {
+                return database.executor().execute(write, work.heads(), header, from, work.lost());
+            } catch (TransactionLost loss) {
+                boolean recounts = loss.failure == StatementRunner.TOO_HEAVY
+                        && database.hasVirtualTables()
+                        && work.recounted().compareAndSet(false, true);
+                if (!recounts) {
+                    work.lost().put(loss.statement, loss.failure);
+                }
+                throw loss;
+            }
+        } else if (command instanceof Command.Transaction transaction) {
+            return Replay.replay(database.executor(), transaction, from);
+        } else if (command instanceof Command.HashContent) {
+            List<List<@Nullable Object>> index = List.of(List.of(work.entry().index()));
+            return CommandOutcome.of(
+                    List.of(new StatementResult.Rows(
+                            List.of(new Column("index", null)), index, 0, from.lastInsertRowid())),
+                    from);
+        } else if (command instanceof Command.Part part) {
+            CommandParts.add(writer, part, clockMillis);
+        } else if (command instanceof Command.ChangeSettings settings) {
+            InternalTables.change(writer, settings.changes());
+        } else if (command instanceof Command.Register register) {
+            InternalTables.register(writer, register.name(), register.value());
+        } else if (command instanceof Command.RaiseRules raise) {
+            if (InternalTables.isIncomplete(database.lineage())) {
+                InternalTables.downgradeForNewCluster(writer, raise.version());
+            }
+            InternalTables.raise(writer, raise.version());
+        } else if (command instanceof Command.Assembled whole) {
+            CommandParts.giveUp(writer, whole);
+            return CommandOutcome.of(List.of(PARTS_MISSING), from);
+        } else {
+            throw new IllegalStateException("nothing runs " + command.getClass());
+        }
+        return CommandOutcome.of(List.of(), from);
+    }
+
+    /** The state after an entry. */
+    AppliedState after(AppliedState before, DecodedEntry work, @Nullable CommandOutcome outcome) {
+        CommittedEntry entry = work.entry();
+        if (entry.index() != before.index() + 1) {
+            throw new NodeFault("the entry at index " + entry.index() + " does not follow on index " + before.index());
+        }
+        EntryHeader header = entry.header();
+        CommandOutcome after = outcome != null ? outcome : CommandOutcome.of(List.of(), before);
+        boolean ran =
+                work.command() instanceof Command.Transaction && new Rules(database.rulesVersion()).allowGroupCommit()
+                        ? after.ran()
+                        : !after.results().isEmpty();
+        return new AppliedState(
+                entry.index(),
+                entry.term(),
+                entry.confState() != null ? entry.confState() : before.confState(),
+                header == null || outcome == null
+                        ? before.logClockMillis()
+                        : database.keys().advance(before.logClockMillis(), header.clockMillis()),
+                after.lastInsertRowid(),
+                after.rowsAffected(),
+                ran ? entry.index() : before.lastSqlIndex(),
+                outcome == null && !database.skips(entry.index())
+                        ? before.runningHash()
+                        : RunningHash.fold(before.runningHash(), entry.index(), after.results()));
+    }
+}

@@ -1,0 +1,144 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.SqliteConnections.Instruction;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the tables that already have the largest rowid and no AUTOINCREMENT. Since {@link LargestRowid} lets no table
+ * get it, they come from a loaded file or from older rules. Confined to the thread that uses the writer.
+ */
+final class ExhaustedTables {
+
+    private static final String TABLES = "SELECT name, sql FROM main.sqlite_schema WHERE type = 'table' AND rootpage";
+
+    private final WriteConnection writer;
+
+    /** For each table that was found exhausted, the query that tells whether it still is; null until needed. */
+    private @Nullable Map<String, String> probes;
+    /** Whether a table was ever found. If not, no schema change or rollback can add one. */
+    private boolean everFound;
+
+    ExhaustedTables(WriteConnection writer) {
+        this.writer = writer;
+    }
+
+    void forgetSchema() {
+        if (everFound) {
+            probes = null; // a table may have been renamed
+        }
+    }
+
+    /** Returns the names of the tables that are exhausted now, shadow tables included. */
+    Set<String> now() throws SQLException {
+        if (probes == null) {
+            probes = search();
+        }
+        Set<String> tables = new HashSet<>();
+        for (Map.Entry<String, String> probe : probes.entrySet()) {
+            if (finds(writer, probe.getValue())) {
+                tables.add(probe.getKey());
+            }
+        }
+        return tables;
+    }
+
+    private Map<String, String> search() throws SQLException {
+        Map<String, String> found = new HashMap<>();
+        for (Map.Entry<String, String> table :
+                writer.jdbc().query(TABLES, (row, number) -> Map.entry(row.getString(1), row.getString(2)))) {
+            String rowid = AsciiCase.contains(table.getValue(), "rowid") // reading every table's columns is slow
+                    ? Rowids.name(writer.connection(), "main", table.getKey())
+                    : "rowid";
+            if (rowid != null) {
+                String probe = probe("main." + Token.quoted(table.getKey()), rowid);
+                if (finds(writer, probe) && !Rowids.hasAutoincrement(table.getValue())) {
+                    found.put(table.getKey(), probe);
+                    everFound = true;
+                }
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Returns one of the tables for which SQLite's program for the statement picks a rowid, or null. The update hook
+     * can't replace this: it misses a row that a CHECK rejects because of its random rowid.
+     */
+    @Nullable
+    String needingRowid(Set<String> tables, Statement statement) throws SQLException {
+        boolean givesValues = givesValues(statement);
+        boolean picks = false;
+        String previous = "";
+        for (Instruction step : SqliteConnections.program(writer.connection(), statement.sql())) {
+            if (step.opcode().equals("Init") && !previous.isEmpty()) {
+                givesValues = false; // a trigger's program begins, whose values are its own
+            } else if (step.opcode().equals("NewRowid")) {
+                picks = !(previous.equals("NotNull") && givesValues); // NotNull skips it if a rowid is given
+            } else if (step.opcode().equals("Insert")) {
+                if (picks && tables.contains(step.p4())) {
+                    return step.p4();
+                }
+                picks = false;
+            }
+            previous = step.opcode();
+        }
+        return null;
+    }
+
+    /** Whether there are only literals and non-null parameters after VALUES. */
+    private static boolean givesValues(Statement statement) {
+        if (Stream.of(statement.positional(), statement.named().values())
+                .flatMap(Collection::stream)
+                .anyMatch(value -> value == null || value.equals(Double.NaN))) { // SQLite binds NaN as NULL
+            return false;
+        }
+        List<Token> values = SqlLexer.tokens(statement.sql()).stream()
+                .dropWhile(token -> !token.isWord("VALUES"))
+                .skip(1)
+                .takeWhile(token -> !token.isWord("ON") && !token.isWord("RETURNING"))
+                .toList();
+        for (int i = 1; i < values.size(); i++) {
+            boolean beginsValue =
+                    values.get(i - 1).isOther('(') || values.get(i - 1).isOther(',');
+            if (values.get(i).isName() || isArithmetic(values.get(i)) && !beginsValue) {
+                return false;
+            }
+        }
+        return !values.isEmpty();
+    }
+
+    /** Whether a token is a sign, or begins an operator that can make NULL of two literals, as in {@code 1 / 0}. */
+    private static boolean isArithmetic(Token token) {
+        return "+-*/%".indexOf(token.source().charAt(token.start())) >= 0;
+    }
+
+    static String probe(String table, String rowid) {
+        return "SELECT 1 FROM " + table + " WHERE " + rowid + " = " + Long.MAX_VALUE;
+    }
+
+    static boolean finds(WriteConnection writer, String probe) throws SQLException {
+        try {
+            return writer.number(probe) > 0;
+        } catch (SQLException e) {
+            if (SqlErrors.isDeterministic(e)) {
+                return false; // the table has no rowids
+            }
+            throw e;
+        }
+    }
+}

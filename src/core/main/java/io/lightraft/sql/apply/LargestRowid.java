@@ -1,0 +1,225 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.text.SqlHead;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteUpdateListener;
+
+/**
+ * Refuses statements that write the largest possible rowid. Once a table has it, SQLite picks new rowids at random,
+ * from a source that can't be replaced. With AUTOINCREMENT it picks none, so there the rowid is harmless.
+ *
+ * <p>SQLite's update hook reports every row, whether the statement, a trigger, a foreign key or a virtual table writes
+ * it, and even if it is gone again when the statement ends. That costs 0.7 microseconds a row. Used from version 4 of
+ * the rules on, and confined to the thread that uses the writer.
+ */
+final class LargestRowid {
+
+    private static final Pattern DIGITS = Pattern.compile("[0-9]{1,19}");
+
+    /** Lists the virtual tables, those that may have AUTOINCREMENT, and those whose names are not ASCII. */
+    private static final String SPECIAL = "SELECT '%1$s', name, rootpage = 0, sql FROM %1$s.sqlite_schema"
+            + " WHERE type = 'table' AND (rootpage = 0 OR instr(lower(sql), 'autoincrement')"
+            + " OR length(name) < octet_length(name))";
+
+    private record Table(String schema, String name) {
+
+        /** Whether the hook may mean this table. The driver garbles a name from its first emoji or the like on. */
+        boolean mayBe(Table reported) {
+            int sound = 0;
+            while (sound < name.length() && !Character.isSurrogate(name.charAt(sound))) {
+                sound++;
+            }
+            return sound == name.length()
+                    ? equals(reported)
+                    : schema.equals(reported.schema)
+                            && reported.name.length() > sound
+                            && reported.name.regionMatches(0, name, 0, sound)
+                            && reported.name.charAt(sound) > Byte.MAX_VALUE;
+        }
+    }
+
+    private record Definition(boolean isVirtual, String sql) {}
+
+    private final WriteConnection writer;
+    private final ExhaustedTables exhausted;
+
+    /** The result of {@link #SPECIAL}; null if the schema may have changed. */
+    private @Nullable Map<Table, Definition> special;
+
+    private @Nullable Watch watch;
+
+    LargestRowid(WriteConnection writer) {
+        this.writer = writer;
+        exhausted = new ExhaustedTables(writer);
+        writer.connection().addUpdateListener((type, schema, table, rowid) -> {
+            if (watch != null && type != SQLiteUpdateListener.Type.DELETE) {
+                watch.written(type == SQLiteUpdateListener.Type.INSERT, schema, table, rowid);
+            }
+        });
+    }
+
+    /** Clears the caches. Call this after a schema change, or when one is undone. */
+    void forgetSchema() {
+        special = null;
+        exhausted.forgetSchema();
+    }
+
+    /** Begins to watch a statement that is about to run. Returns an error message if it must not run, or else null. */
+    @Nullable
+    String before(SqlHead head, Statement statement) throws SQLException {
+        boolean dropsTable = head.verb().equals("DROP") && head.word().equals("TABLE"); // fires foreign key actions
+        if (!head.countsRows() && !dropsTable) {
+            return null;
+        }
+        Set<String> tables = exhausted.now();
+        String table = tables.isEmpty() ? null : exhausted.needingRowid(tables, statement);
+        if (table != null) {
+            return alreadyIn(table);
+        }
+        watch = new Watch(statement, tables, special());
+        return null;
+    }
+
+    /**
+     * Ends the watch. Call this however the statement ended: a random rowid may be the reason for its failure.
+     *
+     * @return an error message if the statement must be undone, or else null
+     */
+    @Nullable
+    String after() {
+        Watch ended = watch;
+        watch = null;
+        return ended == null ? null : ended.complaint();
+    }
+
+    static String cantBeUsedIn(String table) {
+        return "the rowid " + Long.MAX_VALUE + " can't be used in table \"" + table + "\": after it SQLite picks rowids"
+                + " at random, differently on each node; use a smaller one, or declare the key AUTOINCREMENT";
+    }
+
+    private static String alreadyIn(String table) {
+        return "table \"" + table + "\" has a row with the rowid " + Long.MAX_VALUE
+                + ": after it SQLite picks rowids at random, differently on each node; give that row another"
+                + " rowid first: UPDATE \"" + table + "\" SET rowid = ... WHERE rowid = " + Long.MAX_VALUE;
+    }
+
+    /** Read before a statement runs, because its failure may roll back the creation of its tables. */
+    private Map<Table, Definition> special() {
+        if (special == null) {
+            Map<Table, Definition> found = new LinkedHashMap<>();
+            writer.jdbc().query(SPECIAL.formatted("main") + " UNION ALL " + SPECIAL.formatted("temp"), row -> {
+                found.put(
+                        new Table(row.getString(1), row.getString(2)),
+                        new Definition(row.getBoolean(3), row.getString(4)));
+            });
+            special = found;
+        }
+        return special;
+    }
+
+    /** What one statement has written. It runs no SQL, which is not allowed within the hook. */
+    private static final class Watch {
+        private final Statement statement;
+        private final Set<String> exhaustedBefore;
+        private final Map<Table, Definition> special;
+
+        /** The tables that got the largest rowid or a random one. Only the first is sure to be alike on all nodes. */
+        private final Set<Table> suspects = new LinkedHashSet<>();
+
+        /** The numbers in the statement and its parameters, sorted; null until needed. */
+        private long @Nullable [] numbers;
+
+        Watch(Statement statement, Set<String> exhaustedBefore, Map<Table, Definition> special) {
+            this.statement = statement;
+            this.exhaustedBefore = exhaustedBefore;
+            this.special = special;
+        }
+
+        void written(boolean inserted, String schema, String name, long rowid) {
+            if (rowid != Long.MAX_VALUE && exhaustedBefore.isEmpty()) {
+                return;
+            }
+            Table reported = new Table(schema, name);
+            List<Table> meant = special.keySet().stream()
+                    .filter(table -> table.mayBe(reported))
+                    .toList();
+            for (Table table : meant.isEmpty() ? List.of(reported) : meant) {
+                written(inserted, table, rowid);
+            }
+        }
+
+        private void written(boolean inserted, Table table, long rowid) {
+            if (rowid == Long.MAX_VALUE) {
+                if (!wasExhausted(table) && !table.name.equals(SessionCounts.ROWID_TABLE)) {
+                    suspects.add(table);
+                }
+            } else if (inserted && wasExhausted(table) && mayBeRandom(rowid)) {
+                suspects.add(table);
+            }
+        }
+
+        private boolean wasExhausted(Table table) {
+            return table.schema.equals("main") && exhaustedBefore.contains(table.name);
+        }
+
+        /** A random rowid is one of 2^62 positive numbers, so it is not found in the statement or its parameters. */
+        private boolean mayBeRandom(long rowid) {
+            if (numbers == null) {
+                numbers = Stream.of(
+                                List.of(statement.sql()),
+                                statement.positional(),
+                                statement.named().values())
+                        .flatMap(Collection::stream)
+                        .flatMapToLong(Watch::numbersIn)
+                        .sorted()
+                        .toArray();
+            }
+            return rowid > 0 && Arrays.binarySearch(numbers, rowid) < 0;
+        }
+
+        private static LongStream numbersIn(@Nullable Object value) {
+            if (value instanceof String text) {
+                return DIGITS.matcher(text).results().mapToLong(digits -> Long.parseUnsignedLong(digits.group()));
+            }
+            return value instanceof Number number ? LongStream.of(number.longValue()) : LongStream.empty();
+        }
+
+        @Nullable
+        String complaint() {
+            suspects.removeIf(this::hasAutoincrement);
+            if (suspects.isEmpty()) {
+                return null;
+            }
+            Table first = suspects.iterator().next();
+            return wasExhausted(first) ? alreadyIn(nameForUsers(first)) : cantBeUsedIn(nameForUsers(first));
+        }
+
+        private boolean hasAutoincrement(Table table) {
+            Definition definition = special.get(table);
+            return definition != null && Rowids.hasAutoincrement(definition.sql);
+        }
+
+        /** Returns the name of the table, or of the virtual table that keeps its rows in it. */
+        private String nameForUsers(Table table) {
+            if (!ShadowTables.isSuspect(table.name)) {
+                return table.name;
+            }
+            String owner = table.name.substring(0, table.name.lastIndexOf('_'));
+            Definition definition = special.get(new Table(table.schema, owner));
+            return definition != null && definition.isVirtual ? owner : table.name;
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Sha256;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Directories;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.table.AppliedState;
+import io.lightraft.sql.table.CommandParts;
+import io.lightraft.sql.table.InternalTables;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.UUID;
+import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+import org.sqlite.SQLiteLimits;
+
+/**
+ * The database of a {@link Command.Load}, which replaces the current one. It is built next to the current file, with
+ * the content of Lightraft's own tables, and with the load's entry already marked as applied. So a crash leaves either
+ * the old file, to which the entry is applied again, or the new one. Confined to the apply worker.
+ */
+public final class LoadedDatabase {
+
+    /** The answer to a load that would replace tables without having been told to. */
+    public static final String NOT_EMPTY =
+            "the database has tables. Nothing was changed; load it with ?replace (or --replace) to give them up.";
+
+    private static final Logger log = LoggerFactory.getLogger(LoadedDatabase.class);
+
+    /** Checks whether the database has any user tables. */
+    private static final String HAS_TABLES = "SELECT EXISTS(SELECT 1 FROM sqlite_schema"
+            + " WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND name NOT LIKE '\\_lightraft\\_%' ESCAPE '\\')";
+
+    private static final StatementResult.Failed REFUSED = new StatementResult.Failed(SqlErrors.REFUSED, NOT_EMPTY);
+    private static final StatementResult.Failed DAMAGED = new StatementResult.Failed(
+            SqlErrors.NOT_DONE, "the file was damaged on its way. Nothing was changed; load it again.");
+
+    private static final String OWN_TABLES = "SELECT name, sql FROM present.sqlite_schema WHERE type = 'table'"
+            + " AND name LIKE '\\_lightraft\\_%' ESCAPE '\\' ORDER BY rowid";
+
+    /**
+     * From this version of the rules on, a load works with any current schema. Before, it failed if a view or trigger
+     * named "main", because that can't be read when the database is attached under another name.
+     */
+    private static final int TAKES_ANY_PRESENT_SCHEMA = 4;
+
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final OpenDatabase database;
+    private final Command.Load load;
+    private final Path file;
+
+    LoadedDatabase(OpenDatabase database, Command.Load load) {
+        this.database = database;
+        this.load = load;
+        file = Path.of(database.file() + ".load");
+    }
+
+    /**
+     * Replaces the current database with the loaded one.
+     *
+     * @param state the state after the load's entry
+     * @param command the id of the command whose parts are no longer needed
+     * @return null on success, or else the failure, which is the same on every node; nothing has changed then
+     * @throws SQLException on a failure of this node
+     */
+    StatementResult.@Nullable Failed replacePresent(AppliedState state, @Nullable UUID command) throws SQLException {
+        if (!load.replace() && database.writer().number(HAS_TABLES) > 0) {
+            return REFUSED;
+        }
+        try {
+            DatabaseCopies.delete(file); // left over from an attempt that crashed
+            try {
+                StatementResult.Failed failure = unpack() ? complete(state, command) : DAMAGED;
+                if (failure == null) {
+                    // The old file must be complete by itself, because its write-ahead log is deleted before the
+                    // rename.
+                    database.writer().number("PRAGMA wal_checkpoint");
+                    database.replaceWith(file);
+                    log.info("a database of {} bytes was loaded at index {}", load.bytes(), state.index());
+                }
+                return failure;
+            } finally {
+                DatabaseCopies.delete(file);
+            }
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private boolean unpack() throws IOException {
+        MessageDigest digest = Sha256.begin();
+        InputStream packed = load.packedFile().get();
+        try (InputStream in =
+                new DigestInputStream(new InflaterInputStream(packed, new Inflater(), BUFFER_BYTES), digest)) {
+            Files.copy(in, file);
+        } catch (ZipException | EOFException e) {
+            return false;
+        }
+        return MessageDigest.isEqual(digest.digest(), load.sha256());
+    }
+
+    /**
+     * Copies Lightraft's own tables into the new file, and syncs it. Opens the file as a node will, so that a file
+     * SQLite can't open never replaces the current one.
+     */
+    private StatementResult.@Nullable Failed complete(AppliedState state, @Nullable UUID command)
+            throws SQLException, IOException {
+        try (WriteConnection writer = new WriteConnection(file, database.limits())) {
+            writer.connection().setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 1);
+            if (database.rulesVersion() >= TAKES_ANY_PRESENT_SCHEMA) {
+                writer.number("SELECT count(*) FROM main.sqlite_schema"); // fails if it can't be read
+                writer.execute("PRAGMA writable_schema = ON"); // so that the attached schema needn't be readable
+            }
+            writer.execute("ATTACH ? AS present", database.file().toString());
+            writer.execute("BEGIN");
+            for (Map<String, Object> table : writer.jdbc().queryForList(OWN_TABLES)) {
+                writer.execute(String.valueOf(table.get("sql")));
+                if (CommandParts.TABLE.equals(table.get("name"))) {
+                    CommandParts.copy(writer, "present", command, state.logClockMillis());
+                } else {
+                    writer.execute(
+                            "INSERT INTO main." + table.get("name") + " SELECT * FROM present." + table.get("name"));
+                }
+            }
+            InternalTables.write(writer, state);
+            writer.commit();
+        } catch (SQLException e) {
+            if (SqlErrors.isDeterministic(e) || SqlErrors.isDamagedFile(e)) {
+                return SqlErrors.failed(e);
+            }
+            throw e;
+        }
+        DatabaseCopies.sync(file);
+        return null;
+    }
+
+    /** Converts an I/O failure. A full disk becomes SQLITE_FULL, so that the node waits for space as for any entry. */
+    private SQLException failure(IOException cause) {
+        try {
+            DatabaseCopies.checkDiskSpace(load.bytes(), Directories.of(file));
+            return new SQLiteException(String.valueOf(cause.getMessage()), SQLiteErrorCode.SQLITE_IOERR);
+        } catch (IOException full) {
+            return new SQLiteException(String.valueOf(full.getMessage()), SQLiteErrorCode.SQLITE_FULL);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.Token;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/** What {@link LargestRowid} is before version 4 of the rules: a look at the one table that a statement names. */
+final class OlderRowidCheck {
+
+    private static final String DEFINITION =
+            "SELECT sql FROM main.sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
+
+    private OlderRowidCheck() {}
+
+    /** Checks a statement that has just succeeded. Returns an error message if it must be undone, or else null. */
+    static @Nullable String complaint(WriteConnection writer, SessionCounts counts, SqlHead head, Statement statement)
+            throws SQLException {
+        String table = head.table();
+        if (table == null || !head.countsRows() || counts.rowsAffected() == 0) {
+            return null;
+        }
+        boolean suspect = counts.rowid() == Long.MAX_VALUE
+                || counts.rowsAffected() > 1
+                || statement.positional().contains(Long.MAX_VALUE)
+                || statement.named().containsValue(Long.MAX_VALUE)
+                || statement.sql().contains(Long.toString(Long.MAX_VALUE));
+        boolean found = suspect
+                && ExhaustedTables.finds(writer, ExhaustedTables.probe(Token.quoted(table), "rowid"))
+                && writer.jdbc().queryForList(DEFINITION, String.class, table).stream()
+                        .noneMatch(sql -> AsciiCase.contains(sql, " autoincrement"));
+        return found ? LargestRowid.cantBeUsedIn(table) : null;
+    }
+}

@@ -1,0 +1,257 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.Directories;
+import io.lightraft.sql.connection.FileUser;
+import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.WriteAheadLog;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.table.AppliedState;
+import io.lightraft.sql.table.IdempotencyStore;
+import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.table.RunningHash;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.ObjLongConsumer;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.support.JdbcUtils;
+
+/**
+ * The database file as the apply worker has it open: the writing connection, the command executor, and the state read
+ * from the file. All of these are recreated when the file is replaced. Confined to the apply worker, except for the
+ * path, the limits, the lineage, the rules version, the list of the file's other users, and making copies.
+ */
+final class OpenDatabase {
+
+    private final Path file;
+    private final List<FileUser> users = new CopyOnWriteArrayList<>();
+    /** Keeps the file from being replaced while it is copied. A copy holds the read lock. */
+    private final ReadWriteLock replaceLock = new ReentrantReadWriteLock();
+
+    private volatile ClusterLimits limits;
+    private volatile String lineage;
+    private volatile int rulesVersion;
+    private volatile Map<String, String> registry = Map.of();
+    private volatile WriteConnection writer;
+    private volatile ObjLongConsumer<String> onRowWritten = (table, rowid) -> {};
+    private CommandExecutor executor;
+    private IdempotencyStore keys;
+    private volatile AppliedState state;
+    private volatile Set<Long> skips;
+    private volatile boolean deferredKeys;
+    private boolean virtualTables;
+
+    private OpenDatabase(WriteConnection first) throws SQLException {
+        file = first.file();
+        use(first);
+    }
+
+    /** Opens the file; see {@link SqliteStateMachine#open}. */
+    static OpenDatabase open(Path file, ClusterLimits seed) {
+        WriteConnection writer = null;
+        try {
+            Files.createDirectories(Directories.of(file));
+            writer = new WriteConnection(file, seed);
+            return new OpenDatabase(writer);
+        } catch (IOException | SQLException | IllegalStateException | DataAccessException e) {
+            JdbcUtils.closeConnection(writer == null ? null : writer.connection());
+            throw new NodeFault("can't open the database " + file + ": " + NodeFault.reason(e), e);
+        }
+    }
+
+    private void connect() throws SQLException {
+        use(new WriteConnection(file, limits));
+    }
+
+    /** Takes a new connection, and reads the state through it. */
+    private void use(WriteConnection opened) throws SQLException {
+        writer = opened;
+        InternalTables.prepare(writer, writer.limits());
+        limits = InternalTables.readLimits(writer.jdbc());
+        writer.use(limits);
+        executor = new CommandExecutor(writer);
+        writer.onRowWritten((table, rowid) -> onRowWritten.accept(table, rowid));
+        keys = new IdempotencyStore(writer);
+        state = InternalTables.readState(writer.jdbc());
+        skips = new HashSet<>(writer.jdbc().queryForList("SELECT entry_index FROM _lightraft_skips", Long.class));
+        lineage = InternalTables.lineage(writer.jdbc());
+        rulesVersion = InternalTables.version(writer.jdbc());
+        registry = InternalTables.registry(writer.jdbc());
+        readSchemaAnew();
+    }
+
+    Path file() {
+        return file;
+    }
+
+    ClusterLimits limits() {
+        return limits;
+    }
+
+    /** See {@link InternalTables#lineage}. */
+    String lineage() {
+        return lineage;
+    }
+
+    /** The version of the rules in force; see {@link InternalTables#raise}. */
+    int rulesVersion() {
+        return rulesVersion;
+    }
+
+    /** See {@link InternalTables#registry}. */
+    Map<String, String> registry() {
+        return registry;
+    }
+
+    WriteConnection writer() {
+        return writer;
+    }
+
+    CommandExecutor executor() {
+        return executor;
+    }
+
+    IdempotencyStore keys() {
+        return keys;
+    }
+
+    /** Returns the state after the last entry that was committed to the file. */
+    AppliedState state() {
+        return state;
+    }
+
+    /** Records the state that was just committed to the file. */
+    void committed(AppliedState newState) {
+        state = newState;
+        if (InternalTables.isIncomplete(lineage)) {
+            lineage = InternalTables.lineage(writer.jdbc());
+        }
+    }
+
+    /** Writes the initial state of a new cluster. It is synced, because the log relies on it and can't replay it. */
+    void bootstrap(AppliedPosition beginning) throws SQLException {
+        writer.execute("PRAGMA synchronous = FULL");
+        writer.begin();
+        bootstrap(beginning, InternalTables.firstLineage(beginning.confState()));
+        write(state.at(beginning, RunningHash.of(limits)), beginning);
+        writer.execute("PRAGMA synchronous = NORMAL");
+    }
+
+    /** Makes the current content the initial state of a new cluster with another lineage. */
+    void recover(AppliedPosition beginning, UUID newLineage) throws SQLException {
+        writer.begin();
+        bootstrap(beginning, newLineage);
+        write(state.at(beginning, state.runningHash()), beginning);
+    }
+
+    private void bootstrap(AppliedPosition beginning, UUID newLineage) throws SQLException {
+        InternalTables.begin(writer, beginning, newLineage);
+        lineage = newLineage.toString();
+    }
+
+    private void write(AppliedState newState, AppliedPosition beginning) throws SQLException {
+        InternalTables.write(writer, beginning.members());
+        InternalTables.write(writer, newState);
+        writer.commit();
+        state = newState;
+    }
+
+    /** Returns the indexes of the entries that are applied as no-ops. */
+    Set<Long> skipped() {
+        return skips;
+    }
+
+    boolean skips(long index) {
+        return skips.contains(index);
+    }
+
+    /** Whether the schema has keys that are checked at COMMIT, as of the last {@link #readSchemaAnew}. */
+    boolean hasDeferredKeys() {
+        return deferredKeys;
+    }
+
+    /** Whether the schema has virtual tables, as of the last {@link #readSchemaAnew}. */
+    boolean hasVirtualTables() {
+        return virtualTables;
+    }
+
+    /**
+     * Rereads the schema and its statistics. Call this after each change to them, so that this connection plans queries
+     * like a fresh one on a restarted node. Otherwise it might, for example, keep a table size from a dropped index,
+     * and join tables in another order.
+     */
+    void readSchemaAnew() throws SQLException {
+        writer.settings().use(Settings.NONE); // reverse_unordered_selects would reverse the statistics too
+        writer.execute("PRAGMA writable_schema = RESET");
+        writer.use(limits); // the limits depend on the longest definition
+        deferredKeys =
+                writer.number("SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE instr(lower(sql), 'deferred') > 0)") > 0;
+        virtualTables =
+                writer.number("SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE type = 'table' AND rootpage = 0)") > 0;
+    }
+
+    void onRowWritten(ObjLongConsumer<String> listener) {
+        onRowWritten = listener;
+    }
+
+    /** Registers another user of the file, to be suspended while the file is replaced. */
+    void addUser(FileUser user) {
+        users.add(user);
+    }
+
+    /** See {@link io.lightraft.node.api.state.StateFile#copyTo}. */
+    AppliedPosition copyTo(Path target) throws IOException {
+        replaceLock.readLock().lock();
+        try {
+            return DatabaseCopies.copy(file, target, limits);
+        } finally {
+            replaceLock.readLock().unlock();
+        }
+    }
+
+    /** Replaces the file with another one, after all other users have closed it. */
+    void replaceWith(Path other) throws IOException, SQLException {
+        replaceLock.writeLock().lock();
+        try {
+            users.forEach(FileUser::suspend);
+            closeConnection();
+            DatabaseCopies.replace(file, other);
+            connect();
+            users.forEach(FileUser::resume);
+        } finally {
+            replaceLock.writeLock().unlock();
+        }
+    }
+
+    /** Reopens the file, to apply new limits or to discard state that only this connection has. */
+    void reopen() throws SQLException {
+        closeConnection();
+        connect();
+    }
+
+    /**
+     * Closes the file. If no reader is open, the file is then complete without a {@code -wal}, unless the disk is too
+     * full for that.
+     */
+    void close() throws SQLException {
+        WriteAheadLog.truncate(writer);
+        closeConnection();
+    }
+
+    private void closeConnection() throws SQLException {
+        executor.close();
+        writer.close();
+    }
+}

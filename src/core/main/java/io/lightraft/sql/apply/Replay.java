@@ -1,0 +1,63 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.table.AppliedState;
+import io.lightraft.sql.table.RunningHash;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/**
+ * Applies a recorded interactive transaction: either all of it, with exactly the results the client saw, or nothing.
+ */
+public final class Replay {
+
+    public static final StatementResult.Failed CONFLICT = new StatementResult.Failed(
+            SqlErrors.BUSY_SNAPSHOT,
+            "the transaction was rolled back: the database changed before it was committed. Begin it again.");
+
+    private Replay() {}
+
+    /**
+     * Runs the statements in the open transaction. If the outcome is {@link #CONFLICT}, the caller must roll back.
+     *
+     * @throws SQLException on a failure of this node
+     */
+    static CommandExecutor.CommandOutcome replay(
+            CommandExecutor executor, Command.Transaction transaction, AppliedState from) throws SQLException {
+        CommandExecutor.CommandOutcome conflict = CommandExecutor.CommandOutcome.of(List.of(CONFLICT), from);
+        if (transaction.base() != from.lastSqlIndex()) {
+            return conflict;
+        }
+        executor.start(transaction.session(), from.lastInsertRowid());
+        // With a client's own idempotency key, all results are kept in case the request is repeated.
+        boolean keepsAll = transaction.key() != null && !transaction.key().isOfTransaction();
+        List<StatementResult> results = new ArrayList<>();
+        long digest = 0;
+        int number = 0;
+        try {
+            for (RecordedStatement recorded : transaction.statements()) {
+                StatementResult result = executor.repeat(recorded);
+                digest = RunningHash.fold(digest, number++, List.of(result));
+                if (keepsAll) {
+                    results.add(result);
+                }
+            }
+        } catch (CommandExecutor.TransactionLost lost) {
+            if (lost.failure.code() == SqlErrors.FULL) {
+                throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
+            }
+            return conflict; // this would have ended the transaction when it was recorded
+        }
+        StatementResult.Changed last = executor.counted();
+        return digest == transaction.digest()
+                ? new CommandExecutor.CommandOutcome(
+                        keepsAll ? results : List.of(last), last.lastInsertRowid(), last.rowsAffected(), true)
+                : conflict;
+    }
+}

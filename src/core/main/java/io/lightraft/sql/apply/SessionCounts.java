@@ -1,0 +1,203 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.function.OverridingFunction;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.core.DB;
+
+/**
+ * Makes last_insert_rowid() and changes() on the writer's connection return the values of the command's session,
+ * whatever the connection did before. The only way to set them in SQLite is to change rows.
+ */
+final class SessionCounts {
+
+    /** The temporary table whose rows set last_insert_rowid(). */
+    static final String ROWID_TABLE = "_lightraft_rowid";
+
+    private static final String ASKED_IN_SCHEMA =
+            "SELECT EXISTS(SELECT 1 FROM main.sqlite_schema WHERE instr(lower(sql),"
+                    + " 'changes') UNION ALL SELECT 1 FROM temp.sqlite_schema WHERE instr(lower(sql), 'changes'))";
+
+    /**
+     * Stands in for any larger count, because setting SQLite's count means changing that many rows. A trigger is
+     * unlikely to change exactly this many.
+     */
+    private static final long MANY = 1_021;
+
+    private final WriteConnection writer;
+    private final DB database;
+    private long rowid;
+    /** Whether SQLite's own values are still another session's; see {@link #beginLazily}. */
+    private boolean pending;
+
+    private long rowsAffected;
+
+    /** What changes() returns until a statement of this command sets it. */
+    private long changesBefore;
+
+    /** Whether SQLite's own count is the session's. If not, a count of 0 means that no statement has set it. */
+    private boolean exact;
+
+    /** Whether anything in the schema may call changes(); null if the schema may have changed. */
+    private @Nullable Boolean askedInSchema;
+
+    SessionCounts(WriteConnection writer) throws SQLException {
+        this.writer = writer;
+        database = writer.connection().getDatabase();
+        // An always empty table, used to set last_insert_rowid(). Temporary, as a read-only transaction may not write.
+        writer.execute("CREATE TEMP TABLE _lightraft_rowid(id INTEGER PRIMARY KEY) STRICT");
+        OverridingFunction.define(writer.connection(), "changes", 0, 0, arguments -> changes());
+    }
+
+    /**
+     * Starts a command with its session's values.
+     *
+     * @param affected the row count to report for a statement that changes no rows
+     */
+    void begin(long sessionRowid, long sessionChanges, long affected) throws SQLException {
+        beginLazily(sessionRowid, sessionChanges, affected);
+        ready();
+    }
+
+    /** Like {@link #begin}, but {@link #ready} must be called before any statement that could see the values. */
+    void beginLazily(long sessionRowid, long sessionChanges, long affected) {
+        rowsAffected = affected;
+        rowid = sessionRowid;
+        changesBefore = sessionChanges;
+        pending = true;
+    }
+
+    void ready() throws SQLException {
+        if (pending) {
+            startFrom(rowid);
+            pending = false;
+        }
+    }
+
+    long rowid() {
+        return rowid;
+    }
+
+    /** Returns the number of rows affected by the last statement that counts rows. */
+    long rowsAffected() {
+        return rowsAffected;
+    }
+
+    /** Clears the cache. Call this after a schema change, or when one is undone. */
+    void forgetSchema() {
+        askedInSchema = null;
+    }
+
+    /**
+     * Prepares for a statement that may fire triggers. Inside a trigger, a count of 0 means that the previous statement
+     * found no row: {@code INSERT ... WHERE changes() = 0}. So SQLite's own count must be right from the start, or be
+     * {@link #MANY}.
+     */
+    void readyForTriggers() throws SQLException {
+        if (changesBefore == 0) {
+            return;
+        }
+        if (askedInSchema == null) {
+            askedInSchema = writer.number(ASKED_IN_SCHEMA) > 0;
+        }
+        if (askedInSchema) {
+            if (database.changes() == 0) {
+                set(rowid, Math.min(changesBefore, MANY));
+            }
+            exact = true;
+        }
+    }
+
+    /** Saves changes(). Call this before internal statements that reset SQLite's own count to 0. */
+    void keepChanges() throws SQLException {
+        changesBefore = changes();
+        exact = false;
+    }
+
+    /**
+     * Restores the session's values after internal statements. {@link #keepChanges} must have been called before them.
+     */
+    void forgetOwn() throws SQLException {
+        startFrom(rowid);
+    }
+
+    /**
+     * Begins or ends a savepoint, and preserves last_insert_rowid() and changes(). A full-text index may flush its
+     * pending writes here, which changes both. The next entry could then see whether there was a COMMIT in between.
+     */
+    void runSavepointStatement(String savepoint) throws SQLException {
+        long changes = changes();
+        long written = database.total_changes();
+        writer.execute(savepoint);
+        if (database.total_changes() != written) {
+            startFrom(rowid);
+            changesBefore = changes;
+        }
+    }
+
+    /**
+     * Updates the values after a statement has succeeded.
+     *
+     * @param counts whether the statement sets changes()
+     */
+    void succeeded(boolean counts) throws SQLException {
+        exact = false;
+        if (counts) {
+            changesBefore = 0;
+            rowsAffected = database.changes();
+        }
+        rowid = writer.number("SELECT last_insert_rowid()");
+    }
+
+    /**
+     * Updates the values after a statement has failed.
+     *
+     * @param counted whether the statement has set changes(); one that never ran has not
+     */
+    void failed(boolean counted) throws SQLException {
+        changesBefore = counted ? database.changes() : changes();
+        exact = false;
+    }
+
+    /** Resets the values after a statement was rolled back. */
+    void undone(long rowidBefore) throws SQLException {
+        rowsAffected = 0;
+        startFrom(rowidBefore);
+    }
+
+    /** Restores the values from before a statement that was rolled back in order to run again. */
+    void restore(long rowidBefore, long affectedBefore) throws SQLException {
+        startFrom(rowidBefore);
+        rowsAffected = affectedBefore;
+    }
+
+    private long changes() throws SQLException {
+        long own = database.changes();
+        boolean isBefore = exact ? own == MANY && changesBefore > MANY : own == 0;
+        return isBefore ? changesBefore : own;
+    }
+
+    /** Sets last_insert_rowid() to a value, and SQLite's own count of changes to 0. */
+    private void startFrom(long wantedRowid) throws SQLException {
+        set(wantedRowid, 0);
+        rowid = wantedRowid;
+        exact = false;
+    }
+
+    /** Sets SQLite's own last rowid and count of changes, by inserting and deleting that many rows. */
+    private void set(long wantedRowid, long wantedChanges) throws SQLException {
+        if (wantedChanges > 1) {
+            writer.execute(
+                    "INSERT INTO _lightraft_rowid WITH RECURSIVE n(i) AS (SELECT ?1 UNION ALL SELECT i + 1 FROM n LIMIT ?2)"
+                            + " SELECT i FROM n",
+                    wantedRowid < 0 ? 0 : Long.MIN_VALUE,
+                    wantedChanges - 1);
+        }
+        writer.execute("INSERT INTO _lightraft_rowid VALUES(?)", wantedRowid);
+        writer.execute("DELETE FROM _lightraft_rowid");
+        if (wantedChanges == 0) {
+            writer.execute("DELETE FROM _lightraft_rowid WHERE 0");
+        }
+    }
+}

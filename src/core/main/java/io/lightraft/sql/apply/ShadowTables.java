@@ -1,0 +1,106 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.connection.ViewColumns;
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.WrittenTables;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.LinkedHashSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps users from writing to shadow tables, in which full-text and R-tree indexes keep their own data. If one is
+ * missing, SQLite reports the whole file as corrupt, on every node.
+ */
+public final class ShadowTables {
+
+    /** The suffixes of shadow table names, after the last underscore. Used as a fast first filter. */
+    private static final Set<String> SUSPECT = Set.of(
+            "data", "idx", "content", "docsize", "config", "segments", "segdir", "stat", "node", "rowid", "parent");
+
+    private static final String FIND = "SELECT name FROM main.pragma_table_list WHERE type = 'shadow'";
+    private static final String DEFINITIONS =
+            "SELECT name, sql FROM main.sqlite_schema WHERE type IN ('index', 'trigger') AND sql IS NOT NULL";
+
+    private ShadowTables() {}
+
+    /** Whether a statement may touch a shadow table, judging by its head alone. Any CREATE may refer to one. */
+    public static boolean isSuspect(SqlHead head) {
+        String table = head.table();
+        return table != null && (head.verb().equals("CREATE") || isSuspect(table));
+    }
+
+    /** Whether a name ends like that of a shadow table of some module. */
+    public static boolean isSuspect(String table) {
+        int ending = table.lastIndexOf('_');
+        return ending >= 0 && SUSPECT.contains(table.substring(ending + 1).toLowerCase(Locale.ROOT));
+    }
+
+    /**
+     * Checks a statement that is about to write. Returns an error message if it touches a shadow table, or else null.
+     */
+    public static @Nullable String complaint(Connection connection, String sql) throws SQLException {
+        SqlHead head = SqlHead.of(sql);
+        if (!isSuspect(head)) {
+            return null;
+        }
+        boolean defines = head.verb().equals("CREATE");
+        Set<String> written = new LinkedHashSet<>(defines ? WrittenTables.of(sql) : Set.of("" + head.table()));
+        written.removeIf(table -> !isSuspect(table));
+        if (written.isEmpty()) {
+            return null;
+        }
+        Set<String> shadows = names(connection);
+        for (String table : written) {
+            if (shadows.contains(table)) {
+                return "\"" + table + "\" can't be written to"
+                        + (defines ? ", nor have an index or a trigger" : "")
+                        + ": a virtual table keeps its own data in it; write to the virtual table itself";
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Checks a virtual table that was just created or renamed.
+     *
+     * @return an error message if an existing index or trigger touches its shadow tables, or else null
+     */
+    static @Nullable String complaintOfNew(Connection connection, String table) throws SQLException {
+        Set<String> shadows = names(connection);
+        shadows.removeIf(name -> !name.regionMatches(true, 0, table + "_", 0, table.length() + 1));
+        if (shadows.isEmpty()) {
+            return null;
+        }
+        try (PreparedStatement select = connection.prepareStatement(DEFINITIONS);
+                ResultSet row = select.executeQuery()) {
+            while (row.next()) {
+                for (String written : WrittenTables.of(row.getString(2))) {
+                    if (shadows.contains(written)) {
+                        return "\"" + row.getString(1) + "\" is on \"" + written + "\" or writes to it, and \"" + table
+                                + "\" would keep its own data there; drop it first, or take another name";
+                    }
+                }
+            }
+        }
+        return null;
+    }
+
+    /** Returns the names of all shadow tables, as a case-insensitive set. */
+    private static Set<String> names(Connection connection) throws SQLException {
+        ViewColumns.learn(connection);
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        try (PreparedStatement select = connection.prepareStatement(FIND);
+                ResultSet row = select.executeQuery()) {
+            while (row.next()) {
+                names.add(row.getString(1));
+            }
+        }
+        return names;
+    }
+}

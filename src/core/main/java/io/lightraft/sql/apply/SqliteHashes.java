@@ -1,0 +1,170 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.node.api.state.StateHashes;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.FileUser;
+import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.table.AppliedState;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteJDBCLoader;
+
+/**
+ * Hashes of this node's state, for comparison with other nodes: the running hash at recent indexes, and a hash of all
+ * content as of one index. The content is hashed while writes continue: the apply worker opens a snapshot right after
+ * the entry, and a separate thread reads it. Thread-safe.
+ */
+public final class SqliteHashes implements StateHashes, FileUser {
+
+    private static final Logger log = LoggerFactory.getLogger(SqliteHashes.class);
+
+    private static final int MAX_KEPT_HASHES = 1 << 14;
+
+    /**
+     * How many content hashes may run at once: one for each node that may be asked. Each snapshot keeps the write-ahead
+     * log from being reset.
+     */
+    private static final int MAX_SNAPSHOTS = 7;
+
+    private static final long INTERRUPT_AGAIN_MILLIS = 10;
+
+    private final OpenDatabase database;
+    /** The hashes of outcomes, by index. */
+    private final TreeMap<Long, Long> runningHashes = new TreeMap<>();
+
+    private final List<BiConsumer<Long, String>> listeners = new CopyOnWriteArrayList<>();
+    private final Set<SQLiteConnection> snapshots = new HashSet<>();
+    private boolean suspended;
+
+    SqliteHashes(OpenDatabase database) {
+        this.database = database;
+        applied(List.of(database.state()));
+    }
+
+    /**
+     * Returns the SQLite version and the processor architecture. Nodes that differ in these may compute differently.
+     */
+    @Override
+    public String engine() {
+        return SQLiteJDBCLoader.getVersion() + " " + System.getProperty("os.arch");
+    }
+
+    /** Records the running hashes of states. Pass only states that are committed. */
+    synchronized void applied(List<AppliedState> states) {
+        states.forEach(state -> runningHashes.put(state.index(), state.runningHash()));
+        while (runningHashes.size() > MAX_KEPT_HASHES) {
+            runningHashes.pollFirstEntry();
+        }
+    }
+
+    @Override
+    public synchronized @Nullable String runningHash(long index) {
+        Long hash = index > 0 ? runningHashes.get(index) : null;
+        return hash != null ? String.format("%016x", hash) : null;
+    }
+
+    @Override
+    public void onContent(BiConsumer<Long, String> listener) {
+        listeners.add(listener);
+    }
+
+    /**
+     * Hashes the content as it is between two transactions. Does nothing while suspended, or when too many others are still
+     * being hashed.
+     */
+    synchronized void hashContent() throws SQLException {
+        if (suspended) {
+            return;
+        }
+        long index = database.state().index();
+        if (snapshots.size() == MAX_SNAPSHOTS) {
+            log.warn("the content as of index {} is not hashed here: earlier ones are still under way", index);
+            return;
+        }
+        SQLiteConnection snapshot = SqliteConnections.openReader(database.file(), database.limits());
+        ContentHash.prepare(snapshot, database.limits()); // or suspend() would have to wait for slow functions
+        SqliteConnections.execute(snapshot, "BEGIN");
+        SqliteConnections.execute(snapshot, "SELECT applied_index FROM _lightraft_state"); // opens the snapshot
+        snapshots.add(snapshot);
+        String node = MDC.get("node");
+        Thread thread = new Thread(
+                null,
+                () -> {
+                    MDC.put("node", node);
+                    hash(snapshot, index);
+                },
+                "content-hash-" + database.file().getFileName(),
+                DaemonThreads.STACK_BYTES);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Returns the index as of which all nodes hash their content, given the results of the entry that requested it. */
+    public static long index(List<StatementResult> results) {
+        return results.get(0) instanceof StatementResult.Rows rows
+                        && rows.rows().get(0).get(0) instanceof Long index
+                ? index
+                : 0;
+    }
+
+    private void hash(SQLiteConnection snapshot, long index) {
+        try {
+            String hash = ContentHash.of(snapshot);
+            log.info("content as of index {}: {}", index, hash);
+            listeners.forEach(listener -> listener.accept(index, hash));
+        } catch (SQLException e) {
+            log.warn("the content as of index {} can't be hashed: {}", index, SqlErrors.message(e));
+        } finally {
+            discard(snapshot);
+        }
+    }
+
+    private synchronized void discard(SQLiteConnection snapshot) {
+        snapshots.remove(snapshot);
+        try {
+            SqliteConnections.close(snapshot);
+        } catch (SQLException e) {
+            log.warn("a reader of {} can't be closed: {}", database.file(), SqlErrors.message(e));
+        }
+        notifyAll();
+    }
+
+    /** Interrupts all running content hashes, and waits until their connections are closed. */
+    @Override
+    public synchronized void suspend() {
+        suspended = true;
+        try {
+            while (!snapshots.isEmpty()) {
+                for (SQLiteConnection snapshot : snapshots) {
+                    snapshot.getDatabase().interrupt();
+                }
+                wait(INTERRUPT_AGAIN_MILLIS); // an interrupt between two statements has no effect on the second
+            }
+        } catch (SQLException e) {
+            throw new NodeFault("a reader of " + database.file() + " can't be interrupted", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Allows hashing again, and forgets the earlier running hashes, because the file has been replaced. */
+    @Override
+    public synchronized void resume() {
+        suspended = false;
+        runningHashes.clear();
+        applied(List.of(database.state()));
+    }
+}

@@ -1,0 +1,352 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.node.api.state.FailedEntryException;
+import io.lightraft.node.api.state.RulesVersions;
+import io.lightraft.node.api.state.StateCopy;
+import io.lightraft.node.api.state.StateFile;
+import io.lightraft.node.api.state.StateHashes;
+import io.lightraft.node.api.state.StateMachine;
+import io.lightraft.node.api.state.UnappliableEntryException;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.FileUser;
+import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.WriteAheadLog;
+import io.lightraft.sql.connection.WriteGate;
+import io.lightraft.sql.function.MathFingerprint;
+import io.lightraft.sql.table.InternalTables;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
+import org.springframework.dao.DataAccessException;
+
+/**
+ * The replicated database: a SQLite file to which {@link BatchApplier} applies each committed entry exactly once. The
+ * file can be copied, and replaced by a copy.
+ */
+public final class SqliteStateMachine implements StateMachine<List<StatementResult>>, StateFile, AutoCloseable {
+
+    private final OpenDatabase database;
+    private final SqliteHashes hashes;
+    private final WriteGate gate = new WriteGate();
+    private final BatchApplier applier;
+
+    private SqliteStateMachine(OpenDatabase database) {
+        this.database = database;
+        hashes = new SqliteHashes(database);
+        database.addUser(hashes);
+        applier = new BatchApplier(database, hashes, gate);
+    }
+
+    /**
+     * Opens the database file, or creates it and its directories.
+     *
+     * @param seed the limits for a new file; an existing file keeps its own
+     * @throws NodeFault if the file can't be used, with the reason
+     */
+    public static SqliteStateMachine open(Path file, ClusterLimits seed) {
+        return new SqliteStateMachine(OpenDatabase.open(file, seed));
+    }
+
+    public Path file() {
+        return database.file();
+    }
+
+    public ClusterLimits limits() {
+        return database.limits();
+    }
+
+    /**
+     * Returns the short texts stored by {@link Command.Register}, by name. Each change creates a new map. Thread-safe.
+     */
+    public Map<String, String> registry() {
+        return database.registry();
+    }
+
+    /**
+     * Returns the lineage, which identifies the cluster that the data belongs to. It is "original" for every cluster
+     * that an older release created. Thread-safe.
+     */
+    public String lineage() {
+        return database.lineage();
+    }
+
+    @Override
+    public RulesVersions rules() {
+        return new RulesVersions(
+                Rules.NEWEST.version(),
+                database::rulesVersion,
+                version -> CommandCodec.encode(new Command.RaiseRules(version)),
+                () -> InternalTables.isIncomplete(database.lineage()));
+    }
+
+    /** Returns the index of the last entry that is applied to the file. Thread-safe. */
+    public long appliedIndex() {
+        return database.state().index();
+    }
+
+    /**
+     * Whether several transactions can be checked together and then be sure to commit. A deferred key is only checked
+     * when the entry is applied. Thread-safe.
+     */
+    public boolean allowsGroupCommit() {
+        return new Rules(database.rulesVersion()).allowGroupCommit() && !database.hasDeferredKeys();
+    }
+
+    /** Sets who is told of each row that an entry writes; see {@link WriteConnection#onRowWritten}. */
+    public void onRowWritten(ObjLongConsumer<String> listener) {
+        database.onRowWritten(listener);
+    }
+
+    public WriteGate writeGate() {
+        return gate;
+    }
+
+    @Override
+    public AppliedPosition applied() {
+        return InternalTables.applied(database.writer().jdbc());
+    }
+
+    /**
+     * Records, in the database of a stopped node, that an entry is to be applied as a no-op.
+     *
+     * @param seed as in {@link #open}
+     * @throws NodeFault if the file can't be used, or the entry has already been applied
+     */
+    public static void skip(Path file, ClusterLimits seed, long index) {
+        try (SqliteStateMachine machine = open(file, seed)) {
+            if (index <= machine.database.state().index()) {
+                throw new NodeFault("entry " + index + " has been applied to " + file + ", which stands at index "
+                        + machine.database.state().index() + "; it can't be skipped any more");
+            }
+            machine.database.writer().execute("INSERT OR IGNORE INTO _lightraft_skips VALUES(?)", index);
+        } catch (SQLException e) {
+            throw new NodeFault("can't write to " + file + ": " + SqlErrors.message(e), e);
+        }
+    }
+
+    /** Applies entries to a copy, and makes it the initial state of a new cluster. See {@link StateCopy}. */
+    public static void recoverCopy(
+            Path copy, Iterable<List<CommittedEntry>> batches, AppliedPosition after, UUID lineage) throws IOException {
+        try (SqliteStateMachine machine = open(copy, ClusterLimits.DEFAULT)) {
+            batches.forEach(machine::applyAll);
+            machine.database.recover(after, lineage);
+        } catch (FailedEntryException | UnappliableEntryException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (SQLException e) {
+            throw new IOException("can't write to " + copy + ": " + SqlErrors.message(e), e);
+        }
+    }
+
+    @Override
+    public void bootstrap(AppliedPosition beginning) {
+        gate.enterToApply();
+        try {
+            database.bootstrap(beginning);
+            hashes.applied(List.of(database.state()));
+        } catch (SQLException e) {
+            throw new NodeFault(
+                    "can't write the beginning of the cluster to " + file() + ": " + SqlErrors.message(e), e);
+        } finally {
+            gate.leave();
+        }
+    }
+
+    /**
+     * Returns the first entry at or after {@code index} that was not applied as the log has it, because an operator
+     * skipped it or no node could apply it. Returns {@link Long#MAX_VALUE} if there is none. Thread-safe.
+     */
+    public long alteredFrom(long index) {
+        return Stream.concat(RefusedStatements.list(registry()).keySet().stream(), database.skipped().stream())
+                .filter(altered -> altered >= index)
+                .min(Comparator.naturalOrder())
+                .orElse(Long.MAX_VALUE);
+    }
+
+    @Override
+    public boolean skips(long index) {
+        return database.skips(index);
+    }
+
+    @Override
+    public StateHashes hashes() {
+        return hashes;
+    }
+
+    @Override
+    public String mathFingerprint() {
+        try {
+            return MathFingerprint.ofThisMachine();
+        } catch (SQLException e) {
+            throw new NodeFault("SQLite can't compute on this machine: " + SqlErrors.message(e), e);
+        }
+    }
+
+    @Override
+    public void onFullDisk(DiskSpaceWaiter waiter) {
+        applier.onFullDisk(waiter);
+    }
+
+    OpenDatabase database() {
+        return database;
+    }
+
+    /**
+     * Turns off content hashes, for when nobody will ask for them. An entry could otherwise cause a useless full read.
+     */
+    void suspendHashes() {
+        hashes.suspend();
+    }
+
+    /** Returns the hash of the results of all entries so far. It is equal on nodes that applied the same entries. */
+    public long runningHash() {
+        return database.state().runningHash();
+    }
+
+    /**
+     * Applies a batch in one transaction, except for entries that need their own; each transaction commits separately.
+     * So if a fault stops a batch, the entries before the faulty one may have been applied, as {@link #applied} shows.
+     */
+    @Override
+    public List<List<StatementResult>> apply(List<CommittedEntry> batch) {
+        List<List<StatementResult>> results = new ArrayList<>(batch.size());
+        gate.enterToApply();
+        try {
+            applier.applyAll(batch, results);
+            return results;
+        } catch (SQLException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            RuntimeException failure = rollBackAfter(ApplyFailures.of(e, applier.applying(), file()));
+            if (failure instanceof FailedEntryException && !results.isEmpty()) {
+                return results;
+            }
+            throw failure;
+        } finally {
+            gate.leave();
+        }
+    }
+
+    /** Applies all entries, unlike {@link #apply}, which may stop before an entry that fails. */
+    void applyAll(List<CommittedEntry> entries) {
+        for (int done = 0; done < entries.size(); ) {
+            done += apply(entries.subList(done, entries.size())).size();
+        }
+    }
+
+    @Override
+    public List<StatementResult> applyAsFailed(CommittedEntry entry) {
+        gate.enterToApply();
+        try {
+            return applier.fail(entry);
+        } catch (SQLException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            throw rollBackAfter(ApplyFailures.of(e, entry.index(), file()));
+        } finally {
+            gate.leave();
+        }
+    }
+
+    @Override
+    public void interrupt() {
+        try {
+            database.writer().connection().getDatabase().interrupt();
+        } catch (SQLException e) {
+            // The connection is closed, so there is nothing to interrupt.
+        }
+    }
+
+    /** Registers another user of the file. Anything else that opens the file must be registered first. */
+    public void addUser(FileUser user) {
+        database.addUser(user);
+    }
+
+    @Override
+    public AppliedPosition copyTo(Path target) throws IOException {
+        return database.copyTo(target);
+    }
+
+    /**
+     * Copies the database as users know it, a SQLite file without Lightraft's own tables. Entries continue to be
+     * applied meanwhile. Thread-safe.
+     *
+     * @param target a file that does not exist yet; the caller deletes it, even if this method fails
+     */
+    public void exportTo(Path target) throws IOException {
+        copyTo(target);
+        DatabaseCopies.removeInternalTables(target);
+    }
+
+    @Override
+    public AppliedPosition inspect(Path copy) throws IOException {
+        return DatabaseCopies.read(copy, true);
+    }
+
+    @Override
+    public AppliedPosition replaceWith(Path copy) throws IOException {
+        try {
+            database.replaceWith(copy);
+            return applied();
+        } catch (SQLException e) {
+            throw new NodeFault("the snapshot can't take the place of " + file() + ": " + SqlErrors.message(e), e);
+        }
+    }
+
+    @Override
+    public long rewriteTo(Path target) throws IOException {
+        return DatabaseCopies.rewrite(file(), target);
+    }
+
+    @Override
+    public boolean makeDurable() {
+        try {
+            return WriteAheadLog.checkpoint(database.writer());
+        } catch (DataAccessException e) {
+            if (e.getCause() instanceof SQLException sql && SqlErrors.isDiskFull(sql)) {
+                return false; // the data stays in the write-ahead log, so the Raft log must keep its entries
+            }
+            throw new NodeFault("bringing " + file() + " to the disk failed", e);
+        }
+    }
+
+    /**
+     * Rolls back the failed transaction, discards the connection's state if needed, and returns the exception to throw.
+     */
+    private RuntimeException rollBackAfter(RuntimeException failure) {
+        try {
+            database.writer().rollback();
+            if (failure instanceof FailedEntryException) {
+                database.reopen();
+            }
+            return failure;
+        } catch (SQLException | RuntimeException e) {
+            failure.addSuppressed(e);
+            return failure instanceof FailedEntryException failed
+                    ? new NodeFault(
+                            file() + " can't be opened again after the entry at index " + failed.index()
+                                    + " failed there: " + NodeFault.reason(e) + ". Start this node again.",
+                            failure)
+                    : failure;
+        }
+    }
+
+    /** Closes the file. If no reader is open, the file is then complete without a {@code -wal}. */
+    @Override
+    public void close() {
+        try {
+            hashes.suspend();
+            database.close();
+        } catch (SQLException e) {
+            throw new NodeFault("closing " + file() + " failed: " + SqlErrors.message(e), e);
+        }
+    }
+}

@@ -1,0 +1,428 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.RecordedStatement.Moment;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.Cursor;
+import io.lightraft.sql.connection.Directories;
+import io.lightraft.sql.connection.LongTexts;
+import io.lightraft.sql.connection.Parameters;
+import io.lightraft.sql.connection.StatementCache;
+import io.lightraft.sql.connection.ViewColumns;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.function.DeterministicFunctions;
+import io.lightraft.sql.function.NodeFunctions;
+import io.lightraft.sql.function.OverridingFunction;
+import io.lightraft.sql.function.StepBudget;
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.VirtualTableRow;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+
+/**
+ * Runs one statement on a writing connection, with deterministic functions and within the limits of a command. It does
+ * not undo the changes of a statement that fails.
+ */
+final class StatementRunner implements AutoCloseable {
+
+    /** An internal result that no client sees: the command must be run as a transaction instead. */
+    static final StatementResult.Failed TOO_HEAVY = new StatementResult.Failed(
+            SqlErrors.TOO_HEAVY, "the write takes more work than one entry may (steps); nothing was done");
+
+    /** An internal result that no client sees: the command must be run again, after {@link #takeLongTexts}. */
+    static final StatementResult.Failed LONG_TEXTS =
+            new StatementResult.Failed(SqlErrors.TOO_HEAVY, "a text is too long for SQLite's own functions");
+
+    /** With less free space than this, SQLite's "full" error is taken to mean a full disk. */
+    private static final long MIN_FREE_DISK_BYTES = 64L << 20;
+
+    private static final SqlHead READ = SqlHead.of("SELECT");
+    private static final Statement EMPTY_NO_SEQUENCE = Statement.of("DELETE FROM temp._lightraft_rowid WHERE 0");
+
+    private final WriteConnection writer;
+    private final ClusterLimits limits;
+    private final SessionCounts counts;
+    private final StepBudget budget = new StepBudget();
+    private final DeterministicFunctions functions;
+    private final NodeFunctions ofNode;
+    private final LongTexts texts;
+    private final SchemaChanges schema;
+    private final PlainQueries queries;
+    /** Null before version 4 of the rules, where {@link OlderRowidCheck} takes its place. */
+    private final @Nullable LargestRowid largest;
+
+    private final Rules rules;
+    private long returnableBytes;
+    /** Whether the current statement has started to execute. */
+    private boolean ran;
+    /** Whether {@link LargestRowid} has refused a statement that had run, since {@link #begin}. */
+    private boolean mayHavePickedRowid;
+
+    private boolean isTransaction;
+    /** Whether a statement has changed the schema since {@link #begin}. */
+    private boolean changedSchema;
+
+    StatementRunner(WriteConnection writer, SessionCounts counts, Rules rules) throws SQLException {
+        this.writer = writer;
+        limits = writer.limits();
+        this.counts = counts;
+        this.rules = rules;
+        schema = new SchemaChanges(writer);
+        queries = new PlainQueries(writer);
+        largest = rules.areAtLeast(4) ? new LargestRowid(writer) : null;
+        functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
+        ofNode = new NodeFunctions(writer.connection(), rules);
+        budget.attach(writer.connection());
+        texts = LongTexts.ofWriter(writer.connection(), limits.maxValueBytes(), rules.areAtLeast(4));
+    }
+
+    void stopWhen(BooleanSupplier condition) {
+        budget.stopWhen(condition);
+    }
+
+    /** Gives a new command its limits. */
+    void begin(long steps) {
+        returnableBytes = limits.maxReturnedBytes();
+        budget.reset(steps);
+        isTransaction = steps == StepBudget.UNLIMITED;
+        undone();
+        changedSchema = false;
+        mayHavePickedRowid = false;
+    }
+
+    /** Clears cached schema information after a rollback, which may have undone schema changes since {@link #begin}. */
+    void undone() {
+        if (changedSchema) {
+            forgetSchema();
+        }
+    }
+
+    private void forgetSchema() {
+        schema.forgetSchema();
+        if (largest != null) {
+            largest.forgetSchema();
+        }
+        counts.forgetSchema();
+        texts.forgetSchema();
+        queries.forgetSchema();
+        writer.cache().clear();
+    }
+
+    /** Runs a read-only statement. It may change neither the database nor the session's counts. */
+    StatementResult read(RecordedStatement recorded) throws SQLException {
+        StatementResult result = readOnly(recorded);
+        if (result instanceof StatementResult.Failed failed && failed.code() == SqlErrors.READONLY) {
+            // Reading a full-text table's terms first flushes its pending writes. A savepoint flushes them beforehand.
+            counts.runSavepointStatement("SAVEPOINT _lightraft_read");
+            counts.runSavepointStatement("RELEASE _lightraft_read");
+            result = readOnly(recorded);
+        }
+        return result;
+    }
+
+    private StatementResult readOnly(RecordedStatement recorded) throws SQLException {
+        boolean guarded = !queries.isPlain(recorded.statement().sql());
+        if (guarded) {
+            counts.ready();
+        }
+        long returnable = returnableBytes;
+        returnableBytes = limits.maxReturnedBytes();
+        ofNode.reading(true);
+        if (guarded) {
+            writer.execute("PRAGMA query_only = 1");
+        }
+        try {
+            StatementResult result = execute(recorded.statement(), READ, recorded.moment(), 0);
+            return result instanceof StatementResult.Rows rows
+                    ? new StatementResult.Rows(rows.columns(), rows.rows())
+                    : result;
+        } catch (SQLException e) {
+            if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
+                throw e;
+            }
+            return SqlErrors.failed(e);
+        } finally {
+            if (guarded) {
+                writer.execute("PRAGMA query_only = 0");
+            }
+            ofNode.reading(false);
+            returnableBytes = returnable;
+        }
+    }
+
+    /** Whether the last statement started to execute, as opposed to failing before that. */
+    boolean ran() {
+        return ran;
+    }
+
+    /** Whether a statement since {@link #begin} was refused, for which SQLite may have picked a random rowid. */
+    boolean mayHavePickedRowid() {
+        return mayHavePickedRowid;
+    }
+
+    /**
+     * Runs a statement.
+     *
+     * @param number the statement's position in its command, so that each gets different random values
+     * @return the result. It is a failure with {@link SqlErrors#FULL} if SQLite reports "full" for any reason, and with
+     *     {@link SqlErrors#CORRUPT} if SQLite can't read a definition that it wrote itself; it then accepts no write
+     *     until ROLLBACK
+     */
+    StatementResult execute(Statement statement, SqlHead head, Moment moment, int number) throws SQLException {
+        StatementResult result;
+        String complaint;
+        try {
+            result = checkAndRun(statement, head, moment, number);
+        } finally {
+            complaint = largest == null ? null : largest.after();
+        }
+        if (complaint == null) {
+            return result;
+        }
+        mayHavePickedRowid = true;
+        return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
+    }
+
+    private StatementResult checkAndRun(Statement statement, SqlHead head, Moment moment, int number)
+            throws SQLException {
+        ran = false;
+        if (isTransaction && rules.areAtLeast(4)) {
+            returnableBytes = limits.maxReturnedBytes();
+        }
+        // Set the clock before preparing: the planner calls date functions to estimate row counts.
+        functions.use(moment.clockMillis(), moment.seed(), number);
+        try {
+            if (head.verb().equals("PRAGMA")) {
+                String pragma = writer.settings().take(statement.sql());
+                return executeWithTextLimits(new Statement(pragma, statement.positional(), statement.named()), head);
+            }
+            String refusal = writer.settings().refusal();
+            if (refusal != null) {
+                return new StatementResult.Failed(SqlErrors.REFUSED, refusal);
+            }
+            StatementResult complaint = rules.areAtLeast(4)
+                    ? complaint(statement, head)
+                    : rules.areAtLeast(2) ? schema.complaintOfLike(statement.sql(), head) : null;
+            if (complaint == null && emptiesMissingSequence(head)) {
+                return executeWithTextLimits(EMPTY_NO_SEQUENCE, head);
+            }
+            return complaint != null
+                    ? complaint
+                    : head.changesSchema() ? change(statement, head) : executeWithTextLimits(statement, head);
+        } catch (SQLException e) {
+            return failure(e, head);
+        } catch (DataAccessException e) {
+            if (e.getCause() instanceof SQLException sql) {
+                return failure(sql, head); // wrapped by JdbcTemplate; may be a disk failure
+            }
+            throw e;
+        } catch (RuntimeException e) {
+            // A text or a value tripped our code or the driver's. Unlike an Error, that happens on every node alike.
+            return new StatementResult.Failed(
+                    SqlErrors.ERROR,
+                    "the statement can't be run: " + e.getClass().getSimpleName());
+        } finally {
+            budget.count(false);
+        }
+    }
+
+    /** Checks a statement before it runs. Returns the failure to report, or null if it may run. */
+    private StatementResult.@Nullable Failed complaint(Statement statement, SqlHead head) throws SQLException {
+        StatementResult.Failed complaint = schema.complaint(statement.sql(), head);
+        if (complaint != null || largest == null) {
+            return complaint;
+        }
+        String message = largest.before(head, statement);
+        return message == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, message);
+    }
+
+    /**
+     * Whether a statement empties a sqlite_sequence that doesn't exist. A dump has such a statement if its database
+     * once had an AUTOINCREMENT table, and must not fail because of it.
+     */
+    private boolean emptiesMissingSequence(SqlHead head) throws SQLException {
+        return head.verb().equals("DELETE")
+                && "sqlite_sequence".equalsIgnoreCase(head.table())
+                && rules.areAtLeast(4)
+                && writer.number("SELECT count(*) FROM main.sqlite_schema WHERE name = 'sqlite_sequence'") == 0;
+    }
+
+    private StatementResult change(Statement statement, SqlHead head) throws SQLException {
+        changedSchema = true;
+        boolean byHand = head.isSchemaTable()
+                && writer.settings().isWritableSchema()
+                && VirtualTableRow.of(statement.sql()) != null;
+        if (byHand) {
+            writer.execute("PRAGMA writable_schema = 1");
+        }
+        StatementResult result;
+        try {
+            result = executeWithTextLimits(statement, head);
+        } finally {
+            forgetSchema();
+            if (byHand) {
+                writer.execute("PRAGMA writable_schema = 0");
+            }
+        }
+        StatementResult complaint = rules.areAtLeast(4) && !(result instanceof StatementResult.Failed)
+                ? schema.finish(statement.sql(), head)
+                : null;
+        return complaint != null ? complaint : result;
+    }
+
+    /** Runs a statement, switching to replacement functions if a text is too long for SQLite's own. */
+    private StatementResult executeWithTextLimits(Statement statement, SqlHead head) throws SQLException {
+        boolean limited = false;
+        if (isTransaction && texts.hasSlowCalls(statement.sql())) {
+            texts.replaceFunctions(); // a write that hit the length limit would end the transaction
+        } else if (!isTransaction) {
+            if (texts.hasReplacedFunctions() && texts.hasSlowCalls(statement.sql())) {
+                writer.markForReopen(); // so that the next connection has the fast built-in functions again
+            }
+            limited = texts.limit(statement.sql());
+        }
+        long rowid = counts.rowid();
+        long affected = counts.rowsAffected();
+        try {
+            return once(statement, head);
+        } catch (SQLException e) {
+            if (limited && LongTexts.isTooLong(e)) {
+                return LONG_TEXTS;
+            } else if (!texts.isTooComplex(e)) {
+                throw e;
+            } else if (!isTransaction) {
+                return TOO_HEAVY; // no other entry may be planned without SQLite's own LIKE
+            }
+        } finally {
+            texts.unlimit();
+        }
+        texts.allowLongPatterns(statement, false);
+        writer.markForReopen();
+        if (head != READ) {
+            counts.restore(rowid, affected);
+            counts.runSavepointStatement(CommandExecutor.ROLLBACK_TO);
+        }
+        return once(statement, head);
+    }
+
+    /**
+     * Installs the functions for long texts. Call this after a {@link #LONG_TEXTS} result, before rerunning the
+     * command.
+     */
+    void takeLongTexts() throws SQLException {
+        texts.replaceFunctions();
+    }
+
+    private StatementResult once(Statement statement, SqlHead head) throws SQLException {
+        String sql = statement.sql();
+        ViewColumns.learnFor(sql, writer.connection());
+        // Only transactions use the cache: a cached statement counts its steps differently from a fresh one.
+        boolean cacheable = isTransaction
+                && (head.countsRows() || head == READ && queries.isPlain(sql))
+                && !changedSchema
+                && !writer.needsReopen()
+                && StatementCache.accepts(sql);
+        PreparedStatement prepared = cacheable ? writer.cache().take(sql) : null;
+        if (prepared == null) {
+            long clockReads = functions.clockReads();
+            prepared = writer.connection().prepareStatement(sql);
+            cacheable &= functions.clockReads() == clockReads; // otherwise its plan depends on the time
+        }
+        boolean keep = false;
+        try {
+            StatementResult result = run(prepared, statement, head);
+            keep = cacheable;
+            return result;
+        } finally {
+            if (keep) {
+                writer.cache().put(sql, prepared);
+            } else {
+                prepared.close();
+            }
+        }
+    }
+
+    private StatementResult run(PreparedStatement prepared, Statement statement, SqlHead head) throws SQLException {
+        Parameters.bind(prepared, statement);
+        if (head.countsRows() && rules.areAtLeast(4)) {
+            counts.readyForTriggers();
+        }
+        budget.count(true);
+        ran = true;
+        try (Cursor cursor = new Cursor(prepared)) {
+            return result(statement, head, cursor);
+        }
+    }
+
+    /**
+     * Converts an exception into a statement's result.
+     *
+     * @throws SQLException if it is a failure of this node instead
+     */
+    private StatementResult.Failed failure(SQLException e, SqlHead head) throws SQLException {
+        if (OverridingFunction.isFault(e)) {
+            throw e;
+        }
+        if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT) && budget.exceeded()) {
+            return TOO_HEAVY;
+        }
+        if (SqlErrors.isDeterministic(e)) {
+            StatementResult.Failed failed = SqlErrors.failed(e);
+            return failed.message().equals("string or blob too big") && rules.areAtLeast(4)
+                    ? new StatementResult.Failed(failed.code(), failed.message() + " (valueBytes)")
+                    : failed;
+        }
+        if (head.changesSchema() && SqlErrors.isUnreadableSchema(e)) {
+            return new StatementResult.Failed(
+                    SqlErrors.CORRUPT,
+                    SqlErrors.message(e) + ". Nothing was changed; put names that are keywords in quotes");
+        }
+        if (SqlErrors.isPrimary(e, SqlErrors.FULL) && !isDiskShort()) {
+            return new StatementResult.Failed(SqlErrors.FULL, SqlErrors.message(e));
+        }
+        throw e;
+    }
+
+    private boolean isDiskShort() {
+        return Directories.freeBytes(writer.file()) < MIN_FREE_DISK_BYTES;
+    }
+
+    private StatementResult result(Statement statement, SqlHead head, Cursor cursor) throws SQLException {
+        List<List<@Nullable Object>> rows = cursor.all(returnableBytes);
+        returnableBytes -= cursor.bytes();
+        texts.unlimit();
+        if (rows == null) {
+            return new StatementResult.Failed(
+                    SqlErrors.TOO_BIG,
+                    "the rows returned within a write or a transaction are more than " + limits.maxReturnedBytes()
+                            + " bytes (returnedBytes); ask for less of them at once");
+        }
+        budget.count(false);
+        if (head != READ) {
+            counts.succeeded(head.countsRows());
+        }
+        String complaint = largest == null ? OlderRowidCheck.complaint(writer, counts, head, statement) : null;
+        if (complaint != null) {
+            return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
+        }
+        // ALTER TABLE ADD CHECK reports the column of a query that it runs internally.
+        boolean answers = !cursor.columns().isEmpty() && !head.changesSchema();
+        return answers
+                ? new StatementResult.Rows(cursor.columns(), rows, counts.rowsAffected(), counts.rowid())
+                : new StatementResult.Changed(counts.rowsAffected(), counts.rowid());
+    }
+
+    /** Releases this runner's resources, but leaves the writer open. */
+    @Override
+    public void close() throws SQLException {
+        functions.close();
+    }
+}

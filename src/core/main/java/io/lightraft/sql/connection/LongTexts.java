@@ -1,0 +1,351 @@
+package io.lightraft.sql.connection;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.function.LongTextFunctions;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteLimits;
+
+/**
+ * Guards against functions that would take hours on long texts. The time of trim(x, y), instr, replace, LIKE and some
+ * others grows with the product of the lengths, and is spent in one instruction that can't be interrupted. So a
+ * statement with such a call runs with low length limits. If it exceeds them, it runs again with {@link
+ * LongTextFunctions}, which give the same results. Used by the thread that uses the connection.
+ */
+public final class LongTexts {
+
+    private static final int SHORT_PATTERN = 500;
+
+    /** By function name, the text length up to which a call takes at most a few tenths of a second. */
+    private static final Map<String, Integer> SHORT = Map.of(
+            "trim", 4_000,
+            "ltrim", 4_000,
+            "rtrim", 4_000,
+            "charindex", 4_000,
+            "strfilter", 4_000,
+            "unhex", 20_000,
+            "instr", 200_000,
+            "replace", 200_000);
+
+    private static final String LAST_LETTERS = "mxreMXRE";
+
+    /** How often a reader checks the schema. Missing a brand-new definition only makes a statement slow. */
+    private static final long POLL_NANOS = 100_000_000;
+
+    private static final String SCHEMA = "SELECT iif(type IN ('trigger', 'index'), tbl_name, name), sql"
+            + " FROM main.sqlite_schema WHERE sql IS NOT NULL";
+
+    /**
+     * Finds the tables that refer to each table. Their definitions count for it too, as changes may cascade to them.
+     */
+    private static final String REFERRING = "SELECT f.\"table\", t.name"
+            + " FROM main.sqlite_schema t, pragma_foreign_key_list(t.name) f"
+            + " WHERE t.type = 'table' AND f.on_update || f.on_delete <> 'NO ACTIONNO ACTION'";
+
+    /** Commands that evaluate the indexes and constraints of tables that they don't name. */
+    private static final List<String> CHECKS_ALL = List.of("reindex", "integrity_check", "quick_check");
+
+    /** Matches a name from its first quote on. That part is ignored, as a statement may double the quote. */
+    private static final Pattern FROM_A_QUOTE_ON = Pattern.compile("[\"'`].*", Pattern.DOTALL);
+
+    private final SQLiteConnection connection;
+    private final int maxValueBytes;
+    /** Whether the connection writes. A writer is told of every schema change, so it doesn't poll. */
+    private final boolean isWriter;
+
+    private boolean replaced;
+    private boolean takesPatterns;
+    private int usual;
+    /** The result of {@link #callLimit} for each view, trigger and table with such calls, by the name that uses it. */
+    private Map<String, Integer> definitions = Map.of();
+
+    private long schemaVersion = -1;
+    private long lookedNanos;
+
+    private boolean known;
+
+    private LongTexts(SQLiteConnection connection, int maxValueBytes, boolean patterns, boolean isWriter)
+            throws SQLException {
+        this.connection = connection;
+        this.isWriter = isWriter;
+        this.maxValueBytes = maxValueBytes;
+        takesPatterns = !patterns;
+        if (patterns) {
+            connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LIKE_PATTERN_LENGTH, SHORT_PATTERN);
+        }
+    }
+
+    /** Creates the guard for a reader, which polls for schema changes. */
+    public static LongTexts ofReader(SQLiteConnection connection, int maxValueBytes) throws SQLException {
+        return new LongTexts(connection, maxValueBytes, true, false);
+    }
+
+    /**
+     * Creates the guard for a writer. It relies on {@link #forgetSchema} instead of polling, because a node's results
+     * must not depend on its clock.
+     *
+     * @param patterns whether to limit LIKE and GLOB patterns too; replacing these functions changes SQLite's plans
+     */
+    public static LongTexts ofWriter(SQLiteConnection connection, int maxValueBytes, boolean patterns)
+            throws SQLException {
+        return new LongTexts(connection, maxValueBytes, patterns, true);
+    }
+
+    /** Makes the next statement read the schema again. Call it when the schema has changed, or a change was undone. */
+    public void forgetSchema() {
+        known = false;
+    }
+
+    /**
+     * Lowers the length limit if the statement, or a definition that it uses, has calls that are slow on long texts. A
+     * write that hits the limit undoes the whole transaction.
+     *
+     * @return whether the limit was lowered; it stays so until {@link #unlimit}
+     */
+    public boolean limit(String sql) throws SQLException {
+        int callLimit = replaced ? 0 : statementLimit(sql);
+        if (callLimit == 0) {
+            return false;
+        }
+        usual = connection.getDatabase().limit(SQLiteLimits.SQLITE_LIMIT_LENGTH.getId(), callLimit);
+        return true;
+    }
+
+    /** Whether the statement, or a definition that it uses, has calls that are slow on long texts. */
+    public boolean hasSlowCalls(String sql) throws SQLException {
+        return statementLimit(sql) > 0;
+    }
+
+    /** Returns the longest text that is safe for the statement, or 0 if it needs no limit. */
+    private int statementLimit(String sql) throws SQLException {
+        checkSchema();
+        int callLimit = callLimit(sql);
+        if (!definitions.isEmpty()) {
+            callLimit = shorter(callLimit, ofDefinitions(sql, definitions));
+        }
+        return callLimit < maxValueBytes ? callLimit : 0;
+    }
+
+    private static int ofDefinitions(String sql, Map<String, Integer> known) {
+        int callLimit = 0;
+        String text = AsciiCase.lower(sql);
+        boolean all = CHECKS_ALL.stream().anyMatch(text::contains);
+        for (Map.Entry<String, Integer> definition : known.entrySet()) {
+            if (all || text.contains(definition.getKey())) {
+                callLimit = shorter(callLimit, definition.getValue());
+            }
+        }
+        return callLimit;
+    }
+
+    /** Restores the length limit, if {@link #limit} lowered it. */
+    public void unlimit() throws SQLException {
+        if (usual > 0) {
+            connection.getDatabase().limit(SQLiteLimits.SQLITE_LIMIT_LENGTH.getId(), usual);
+            usual = 0;
+        }
+    }
+
+    private void checkSchema() throws SQLException {
+        if (known && (isWriter || System.nanoTime() - lookedNanos < POLL_NANOS)) {
+            return;
+        }
+        known = true;
+        lookedNanos = System.nanoTime();
+        if (!isWriter && !hasNewSchema()) {
+            return;
+        }
+        Map<String, Integer> found = new HashMap<>();
+        Map<String, String> others = new HashMap<>();
+        read(SCHEMA, found, others);
+        if (!found.isEmpty()) {
+            read(REFERRING, found, others);
+        }
+        // A view that uses such a view needs the limit too.
+        for (int before = 0; before < found.size(); ) {
+            before = found.size();
+            others.forEach((name, definition) -> {
+                int callLimit = ofDefinitions(definition, found);
+                if (callLimit > 0) {
+                    found.put(name, callLimit);
+                }
+            });
+            others.keySet().removeAll(found.keySet());
+        }
+        definitions = found;
+    }
+
+    private boolean hasNewSchema() throws SQLException {
+        try (PreparedStatement select = ((Connection) connection).prepareStatement("PRAGMA schema_version");
+                ResultSet row = select.executeQuery()) {
+            long version = row.next() ? row.getLong(1) : 0;
+            boolean isNew = version != schemaVersion;
+            schemaVersion = version;
+            return isNew;
+        }
+    }
+
+    /**
+     * Runs a query that returns names with their definitions, and sorts them into two maps.
+     *
+     * @param found receives the length limit of each name whose definition has slow calls
+     * @param others receives the definitions without such calls
+     */
+    private void read(String query, Map<String, Integer> found, Map<String, String> others) throws SQLException {
+        try (PreparedStatement select = ((Connection) connection).prepareStatement(query);
+                ResultSet row = select.executeQuery()) {
+            while (row.next()) {
+                String name = FROM_A_QUOTE_ON
+                        .matcher(AsciiCase.lower(row.getString(1)))
+                        .replaceFirst("");
+                int callLimit = callLimit(row.getString(2));
+                if (callLimit > 0) {
+                    found.merge(name, callLimit, Math::min);
+                } else {
+                    others.merge(name, row.getString(2), String::concat);
+                }
+            }
+        }
+    }
+
+    private static int shorter(int a, int b) {
+        return a == 0 ? b : b == 0 ? a : Math.min(a, b);
+    }
+
+    /** Returns the lowest length limit of the calls in a statement, or 0 if it has no slow call. */
+    static int callLimit(String text) {
+        String sql = withoutComments(text);
+        int callLimit = 0;
+        for (int open = sql.indexOf('('); open >= 0; open = sql.indexOf('(', open + 1)) {
+            int end = open;
+            while (end > 0 && (sql.charAt(end - 1) <= ' ' || "\"`]".indexOf(sql.charAt(end - 1)) >= 0)) {
+                end--;
+            }
+            if (end == 0 || LAST_LETTERS.indexOf(sql.charAt(end - 1)) < 0) {
+                continue;
+            }
+            int start = end;
+            while (start > 0 && (Character.isLetterOrDigit(sql.charAt(start - 1)) || sql.charAt(start - 1) == '_')) {
+                start--;
+            }
+            Integer known = SHORT.get(sql.substring(start, end).toLowerCase(Locale.ROOT));
+            if (known != null && hasSeveralArguments(sql, open + 1)) {
+                callLimit = shorter(callLimit, known);
+            }
+        }
+        return callLimit;
+    }
+
+    private static String withoutComments(String sql) {
+        if (!sql.contains("/*") && !sql.contains("--")) {
+            return sql;
+        }
+        StringBuilder rest = new StringBuilder(sql.length());
+        SqlLexer lexer = new SqlLexer(sql);
+        for (Token token = lexer.next(); token != null; token = lexer.next()) {
+            rest.append(sql, token.start(), token.end()).append(' ');
+        }
+        return rest.toString();
+    }
+
+    /**
+     * Whether a call may have several arguments. It is false only if a quick scan proves otherwise, as for trim(x),
+     * which is harmless and by far the most common.
+     */
+    private static boolean hasSeveralArguments(String sql, int at) {
+        int i = at;
+        while (i < sql.length() && "(),'\"".indexOf(sql.charAt(i)) < 0) {
+            i++;
+        }
+        return i == sql.length() || sql.charAt(i) != ')';
+    }
+
+    /** Whether the error may have been caused by a limit that {@link #limit} lowered. */
+    public static boolean isTooLong(SQLException e) {
+        return SqlErrors.isPrimary(e, SqlErrors.TOO_BIG);
+    }
+
+    /** Whether the error means that a LIKE or GLOB pattern exceeded the lowered limit. */
+    public boolean isTooComplex(SQLException e) {
+        return !takesPatterns && SqlErrors.message(e).equals(LongTextFunctions.TOO_COMPLEX);
+    }
+
+    /** Replaces the slow functions, so that the connection takes texts of any length. Short texts get slower. */
+    public void replaceFunctions() throws SQLException {
+        if (!replaced) {
+            LongTextFunctions.replaceAllButLike(connection, maxValueBytes);
+            replaced = true;
+        }
+    }
+
+    /** Whether {@link #replaceFunctions} was called. */
+    public boolean hasReplacedFunctions() {
+        return replaced;
+    }
+
+    /**
+     * Allows patterns as long as SQLite's own limit. If only a prefix without wildcards is long, SQLite's LIKE is kept:
+     * it is fast enough, and can use an index.
+     *
+     * @param keepsPlan whether rows were already sent, so that they must come in the same order again
+     */
+    public void allowLongPatterns(Statement statement, boolean keepsPlan) throws SQLException {
+        takesPatterns = true;
+        if (isHarmless(statement) || keepsPlan && patterns(statement.sql()) > 1) {
+            connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LIKE_PATTERN_LENGTH, LongTextFunctions.MAX_PATTERN);
+        } else {
+            LongTextFunctions.replaceLike(connection);
+        }
+    }
+
+    private static long patterns(String sql) {
+        return SqlLexer.tokens(sql).stream()
+                .filter(token -> token.isWord("LIKE") || token.isWord("GLOB"))
+                .count();
+    }
+
+    private static boolean isHarmless(Statement statement) {
+        boolean found = false;
+        for (String text : (Iterable<String>) texts(statement)::iterator) {
+            if (text.length() > SHORT_PATTERN / 4) {
+                found = true;
+                int wildcard = 0;
+                while (wildcard < text.length() && "%*".indexOf(text.charAt(wildcard)) < 0) {
+                    wildcard++;
+                }
+                if (text.length() - wildcard > SHORT_PATTERN / 4) {
+                    return false;
+                }
+            }
+        }
+        return found;
+    }
+
+    private static Stream<String> texts(Statement statement) {
+        return Stream.concat(
+                Stream.concat(statement.positional().stream(), statement.named().values().stream())
+                        .filter(String.class::isInstance)
+                        .map(String.class::cast),
+                SqlLexer.tokens(statement.sql()).stream()
+                        .filter(token -> token.kind() == Token.Kind.STRING)
+                        .map(Token::text));
+    }
+
+    /** Whether functions or limits were changed, so that a reader should be discarded after its work. */
+    public boolean isReplaced() {
+        return replaced || takesPatterns;
+    }
+}

@@ -1,0 +1,244 @@
+package io.lightraft.sql.connection;
+
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.function.NodeFunctions;
+import io.lightraft.sql.function.VectorFunctions;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteLimits;
+import org.sqlite.SQLiteOpenMode;
+
+/**
+ * Opens connections to the database file, and pins every option that could change what a statement does. Users' SQL
+ * must reach them only through {@link Connection#prepareStatement}: elsewhere the driver treats "backup to" and
+ * "restore from" as its own commands.
+ */
+public final class SqliteConnections {
+
+    private static final Logger log = LoggerFactory.getLogger(SqliteConnections.class);
+
+    /**
+     * How deeply triggers and cascading foreign keys may nest. SQLite compiles them recursively, and its default of
+     * 1000 would overflow a Java thread's stack and end the process.
+     */
+    private static final int MAX_TRIGGER_DEPTH = 250;
+
+    /** How long to wait for SQLite's locks. Only other programs can hold them, and that should be noticed soon. */
+    static final int BUSY_TIMEOUT_MILLIS = 2_000;
+
+    /** The row size that Lightraft's own tables need, to hold one part of a long command. */
+    private static final int MAX_INTERNAL_BYTES = Command.PART_BYTES + 1_000;
+
+    private static final String MAX_DEFINITION_BYTES = "SELECT coalesce(max(octet_length(sql) + 2 * octet_length(name)"
+            + " + octet_length(tbl_name)), 0) + 100 FROM sqlite_schema";
+
+    private SqliteConnections() {}
+
+    static SQLiteConnection openWriter(Path file, ClusterLimits limits) throws SQLException {
+        return set(
+                open(file.toString(), new SQLiteConfig()),
+                limits,
+                "encoding='UTF-8'",
+                "journal_mode=WAL",
+                "synchronous=NORMAL",
+                "wal_autocheckpoint=1000",
+                "journal_size_limit=" + WriteAheadLog.LONG_BYTES,
+                "analysis_limit=0");
+    }
+
+    /** Opens a file that is being built and is useless if that fails, so nothing is synced to disk meanwhile. */
+    public static SQLiteConnection openNew(Path file, ClusterLimits limits) throws SQLException {
+        return set(
+                open(file.toString(), new SQLiteConfig()),
+                limits,
+                "encoding='UTF-8'",
+                "journal_mode=MEMORY",
+                "synchronous=OFF",
+                "locking_mode=EXCLUSIVE");
+    }
+
+    public static SQLiteConnection openReader(Path file, ClusterLimits limits) throws SQLException {
+        return reading(set(readOnly(file), limits), limits);
+    }
+
+    /**
+     * Opens a connection for integrity checks. Unlike a reader it knows the tables' CHECK constraints, which SQLite
+     * leaves out of the schema of a file that is opened read-only.
+     */
+    public static SQLiteConnection openChecker(Path file, ClusterLimits limits) throws SQLException {
+        return reading(set(open(file.toString(), new SQLiteConfig()), limits, "query_only=ON"), limits);
+    }
+
+    private static SQLiteConnection reading(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
+        limitToRead(connection, limits);
+        NodeFunctions.replaceOnReader(connection);
+        return connection;
+    }
+
+    /** Opens the file read-only. Unlike a reader, this connection may write to another file. */
+    public static SQLiteConnection openReadOnly(Path file) throws SQLException {
+        return withVectors(readOnly(file));
+    }
+
+    private static SQLiteConnection readOnly(Path file) throws SQLException {
+        SQLiteConfig config = new SQLiteConfig();
+        config.setReadOnly(true);
+        return open(file.toString(), config);
+    }
+
+    /** Opens a file that nobody changes. It is read without locks, and without creating files next to it. */
+    public static SQLiteConnection openCopy(Path copy) throws SQLException {
+        SQLiteConfig config = new SQLiteConfig();
+        config.setReadOnly(true);
+        config.setOpenMode(SQLiteOpenMode.OPEN_URI);
+        return withVectors(open(copy.toAbsolutePath().toUri() + "?immutable=1", config));
+    }
+
+    /** Defines the vector functions, which a schema may need, for example in an index. */
+    private static SQLiteConnection withVectors(SQLiteConnection connection) throws SQLException {
+        try {
+            VectorFunctions.define(connection);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    public static SQLiteConnection open(String file, SQLiteConfig config) throws SQLException {
+        config.setGetGeneratedKeys(false);
+        config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
+        SQLiteConnection connection =
+                new org.sqlite.jdbc4.JDBC4Connection("jdbc:sqlite:" + file, file, config.toProperties());
+        try {
+            // The driver's default of a million bytes is too low: one longer definition makes the schema unreadable.
+            connection.setLimit(SQLiteLimits.SQLITE_LIMIT_SQL_LENGTH, Integer.MAX_VALUE);
+            NodeFunctions.replace(connection);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private static SQLiteConnection set(SQLiteConnection connection, ClusterLimits limits, String... pragmas)
+            throws SQLException {
+        try {
+            for (String pragma : pragmas) {
+                execute(connection, "PRAGMA " + pragma);
+            }
+            execute(connection, "PRAGMA trusted_schema=ON");
+            // With temp_store=MEMORY, one large sort could take the whole process down.
+            execute(connection, "PRAGMA temp_store=FILE");
+            execute(connection, "PRAGMA cache_size=-16384");
+            execute(connection, "PRAGMA mmap_size=0");
+            connection.setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 0);
+            connection.setLimit(SQLiteLimits.SQLITE_LIMIT_WORKER_THREADS, 0);
+            connection.setLimit(SQLiteLimits.SQLITE_LIMIT_TRIGGER_DEPTH, MAX_TRIGGER_DEPTH);
+            limit(connection, limits);
+            // With auto-commit on, the driver tries a BEGIN after every statement. Transactions are made by hand here.
+            connection.setAutoCommit(false);
+            execute(connection, "ROLLBACK");
+            return connection;
+        } catch (SQLException | RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Sets SQLite's length limits. They never go below the longest definition in the schema, which may date from higher
+     * limits: a node that can't read its schema never starts again.
+     */
+    static void limit(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
+        int schema = longestDefinition(connection);
+        connection.setLimit(
+                SQLiteLimits.SQLITE_LIMIT_SQL_LENGTH,
+                Math.max(Math.max(limits.maxStatementBytes(), ClusterLimits.DEFAULT.maxStatementBytes()), schema));
+        connection.setLimit(
+                SQLiteLimits.SQLITE_LIMIT_LENGTH,
+                Math.max(Math.max(limits.maxValueBytes(), MAX_INTERNAL_BYTES), schema));
+    }
+
+    /** Sets a reader's length limit to at least the default, so values stored before it was lowered stay readable. */
+    static void limitToRead(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
+        connection.setLimit(
+                SQLiteLimits.SQLITE_LIMIT_LENGTH,
+                Math.max(
+                        Math.max(limits.maxValueBytes(), ClusterLimits.DEFAULT.maxValueBytes()),
+                        longestDefinition(connection)));
+    }
+
+    /** Returns the size of the longest row in the schema table: a definition and its names. */
+    private static int longestDefinition(SQLiteConnection connection) throws SQLException {
+        connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, Integer.MAX_VALUE);
+        try (PreparedStatement select = ((Connection) connection).prepareStatement(MAX_DEFINITION_BYTES);
+                ResultSet row = select.executeQuery()) {
+            return row.next() ? row.getInt(1) : 0;
+        }
+    }
+
+    /**
+     * Rolls back and closes a connection. Full-text tables that read each other's rows keep statements open for ever,
+     * and SQLite then refuses to close the connection. It is left open, without a lock on the file.
+     */
+    public static void close(SQLiteConnection connection) throws SQLException {
+        try {
+            execute(connection, "ROLLBACK");
+        } catch (SQLException e) {
+            // No transaction was open, or it ends with the connection.
+        }
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            if (!SqlErrors.message(e).contains("unfinalized statements")) {
+                throw e;
+            }
+            log.warn("a connection to {} can't be closed, and is left: {}", connection.getUrl(), SqlErrors.message(e));
+        }
+    }
+
+    /** Returns a template for Lightraft's own statements. Not for users' SQL, parts of which the driver interprets. */
+    public static JdbcTemplate jdbc(Connection connection) {
+        return new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+    }
+
+    /** Runs a query that returns a single number, and returns that number. */
+    public static long number(JdbcTemplate jdbc, String sql, Object... parameters) {
+        return Objects.requireNonNull(jdbc.queryForObject(sql, Long.class, parameters), sql);
+    }
+
+    public static void execute(Connection connection, String sql) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.execute();
+        }
+    }
+
+    /** A step of SQLite's program for a statement. */
+    public record Instruction(String opcode, int p3, String p4, int p5) {}
+
+    public static List<Instruction> program(SQLiteConnection connection, String sql) throws SQLException {
+        List<Instruction> program = new ArrayList<>();
+        try (PreparedStatement explain = connection.prepareStatement("EXPLAIN " + sql);
+                ResultSet rows = explain.executeQuery()) {
+            while (rows.next()) {
+                program.add(new Instruction(
+                        rows.getString("opcode"), rows.getInt("p3"), "" + rows.getString("p4"), rows.getInt("p5")));
+            }
+        }
+        return program;
+    }
+}

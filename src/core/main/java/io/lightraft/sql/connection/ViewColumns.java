@@ -1,0 +1,56 @@
+package io.lightraft.sql.connection;
+
+import io.lightraft.sql.command.SqlErrors;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Keeps PRAGMA table_list cheap. That pragma prepares a query on each view whose columns are not known yet, which takes
+ * gigabytes if views use each other's columns several times. PRAGMA table_info finds the columns without that cost.
+ */
+public final class ViewColumns {
+
+    private static final String LIST = "table_list";
+    private static final String VIEWS = "SELECT name FROM main.sqlite_schema WHERE type = 'view'";
+    private static final String COLUMNS = "SELECT count(*) FROM pragma_table_info(?, 'main')";
+
+    private ViewColumns() {}
+
+    /** Makes SQLite learn the columns of all views, if the user's statement may use table_list. */
+    public static void learnFor(String sql, Connection connection) throws SQLException {
+        for (int at = sql.indexOf('_'); at >= 0; at = sql.indexOf('_', at + 1)) {
+            if (sql.regionMatches(true, at - LIST.indexOf('_'), LIST, 0, LIST.length())) {
+                learn(connection);
+                return;
+            }
+        }
+    }
+
+    /**
+     * Makes SQLite learn the columns of all views. Call it right before they are needed, as SQLite forgets them at the
+     * next schema change.
+     */
+    public static void learn(Connection connection) throws SQLException {
+        List<String> views = new ArrayList<>();
+        try (PreparedStatement select = connection.prepareStatement(VIEWS);
+                ResultSet row = select.executeQuery()) {
+            while (row.next()) {
+                views.add(row.getString(1));
+            }
+        }
+        for (String view : views) {
+            try (PreparedStatement select = connection.prepareStatement(COLUMNS)) {
+                select.setString(1, view);
+                select.executeQuery().close();
+            } catch (SQLException e) {
+                if (!SqlErrors.isPrimary(e, SqlErrors.ERROR)) {
+                    throw e;
+                } // the view refers to something that is gone, so table_list is quick for it too
+            }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.lightraft.sql.connection;
+
+import io.lightraft.sql.command.SqlErrors;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteUpdateListener;
+
+/**
+ * A connection that writes: the apply worker's, or that of an interactive transaction. Its transactions are begun here,
+ * not by the driver. Used by one thread at a time.
+ */
+public final class WriteConnection implements AutoCloseable {
+
+    private final Path file;
+    private final SQLiteConnection connection;
+    private final JdbcTemplate jdbc;
+    private final ConnectionSettings settings;
+    private final PreparedStatements prepared;
+    private final StatementCache cache = new StatementCache();
+    private ClusterLimits limits;
+    private boolean worn;
+
+    public WriteConnection(Path file, ClusterLimits limits) throws SQLException {
+        this.file = file;
+        connection = SqliteConnections.openWriter(file, limits);
+        jdbc = SqliteConnections.jdbc(connection);
+        settings = new ConnectionSettings(connection, cache::clear);
+        prepared = new PreparedStatements(connection);
+        this.limits = limits;
+    }
+
+    public SQLiteConnection connection() {
+        return connection;
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    public ClusterLimits limits() {
+        return limits;
+    }
+
+    public void use(ClusterLimits newLimits) throws SQLException {
+        limits = newLimits;
+        cache.clear();
+        SqliteConnections.limit(connection, limits);
+    }
+
+    public ConnectionSettings settings() {
+        return settings;
+    }
+
+    public StatementCache cache() {
+        return cache;
+    }
+
+    /** Whether this connection plans statements differently from a fresh one. If so, close it after its transaction. */
+    public boolean needsReopen() {
+        return worn || settings.needsReopen();
+    }
+
+    /** Marks the connection as planning statements differently from a fresh one; see {@link #needsReopen}. */
+    public void markForReopen() {
+        worn = true;
+    }
+
+    /** Tells a listener the table and rowid of each row that is inserted or updated. It must not run SQL. */
+    public void onRowWritten(ObjLongConsumer<String> listener) {
+        connection.addUpdateListener((type, schema, table, rowid) -> {
+            if (type != SQLiteUpdateListener.Type.DELETE && schema.equals("main")) {
+                listener.accept(table, rowid);
+            }
+        });
+    }
+
+    public JdbcTemplate jdbc() {
+        return jdbc;
+    }
+
+    public void begin() throws SQLException {
+        execute("BEGIN IMMEDIATE");
+    }
+
+    public void commit() throws SQLException {
+        execute("COMMIT");
+    }
+
+    /** Rolls back the open transaction, if there is one. */
+    public void rollback() throws SQLException {
+        try {
+            execute("ROLLBACK");
+        } catch (SQLException e) {
+            if (!SqlErrors.message(e).contains("no transaction is active")) {
+                throw e;
+            }
+        }
+    }
+
+    /** Runs one of Lightraft's own statements. */
+    public void execute(String sql, @Nullable Object... parameters) throws SQLException {
+        prepared.run(sql, parameters);
+    }
+
+    /** The first value of one of Lightraft's own queries; 0 if it has no row. */
+    public long number(String sql, @Nullable Object... parameters) throws SQLException {
+        try (ResultSet rows = prepared.get(sql, parameters).executeQuery()) {
+            return rows.next() ? rows.getLong(1) : 0;
+        } catch (SQLException e) {
+            prepared.forget(sql);
+            throw e;
+        }
+    }
+
+    /** Closes without a checkpoint; the last connection to close the file makes one. */
+    @Override
+    public void close() throws SQLException {
+        SqliteConnections.close(connection);
+    }
+}

@@ -1,0 +1,82 @@
+package io.lightraft.sql.connection;
+
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * A lock for writing to the database file, so that nobody ever meets SQLite's own lock. It is granted in order of
+ * arrival: to the apply worker, to the transaction that holds the cluster's write lock, or to the writer that concurrent
+ * transactions share. Thread-safe.
+ */
+public final class WriteGate {
+
+    private final Semaphore permit = new Semaphore(1, true);
+    private final AtomicInteger generation = new AtomicInteger();
+    private final AtomicInteger waiting = new AtomicInteger();
+    private volatile boolean applierWaits;
+    private volatile Runnable onWanted = () -> {};
+
+    /** Returns a number that changes when connections opened earlier should no longer be used. */
+    public int generation() {
+        return generation.get();
+    }
+
+    public void nextGeneration() {
+        generation.incrementAndGet();
+    }
+
+    /** Sets what to run when somebody begins to wait, so that an idle holder can leave. */
+    public void onWanted(Runnable listener) {
+        onWanted = listener;
+    }
+
+    public void enterToApply() {
+        applierWaits = true;
+        beginToWait();
+        permit.acquireUninterruptibly();
+        waiting.decrementAndGet();
+        applierWaits = false;
+    }
+
+    /** Takes the lock for transactions. Returns false if it was not released in time. */
+    public boolean enter(Duration timeout) {
+        beginToWait();
+        try {
+            return permit.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } finally {
+            waiting.decrementAndGet();
+        }
+    }
+
+    /** Takes the lock if it is free, and nobody waits for it. */
+    public boolean tryEnter() {
+        return !isWanted() && permit.tryAcquire();
+    }
+
+    private void beginToWait() {
+        waiting.incrementAndGet();
+        if (permit.availablePermits() == 0 || waiting.get() > 1) {
+            onWanted.run();
+        }
+    }
+
+    /** Whether anybody is waiting. */
+    public boolean isWanted() {
+        return waiting.get() > 0;
+    }
+
+    /** Whether the apply worker is waiting. The holder of the cluster's write lock has to end then. */
+    public boolean isAwaited() {
+        return applierWaits;
+    }
+
+    /** Releases the lock. Its holder must call this exactly once. */
+    public void leave() {
+        permit.release();
+    }
+}

@@ -1,5 +1,0 @@
-/** The files of the log: segments, the frames in them, and what can be wrong with them. */
-@NullMarked
-package io.lightraft.storage.segment;
-
-import org.jspecify.annotations.NullMarked;

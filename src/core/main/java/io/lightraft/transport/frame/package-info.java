@@ -1,9 +1,0 @@
-/**
- * What nodes send each other, as lines of JSON. {@link io.lightraft.transport.frame.Frame} lists the kinds of frames,
- * {@link io.lightraft.transport.frame.WireNames} has their names in a line, and {@link
- * io.lightraft.transport.frame.FrameCodec} encodes and decodes them.
- */
-@NullMarked
-package io.lightraft.transport.frame;
-
-import org.jspecify.annotations.NullMarked;

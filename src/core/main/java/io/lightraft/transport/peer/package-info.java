@@ -1,5 +1,0 @@
-/** The other nodes, and the reasons to refuse what they send. */
-@NullMarked
-package io.lightraft.transport.peer;
-
-import org.jspecify.annotations.NullMarked;

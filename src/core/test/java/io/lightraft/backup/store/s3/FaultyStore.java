@@ -1,0 +1,121 @@
+package io.lightraft.backup.store.s3;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.lightraft.backup.store.api.PlaceSettings;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** A fake S3 store that gives scripted answers, one per request. The last answer is repeated for ever. */
+final class FaultyStore implements AutoCloseable {
+
+    interface Answer {
+        void give(HttpExchange exchange) throws IOException;
+    }
+
+    /**
+     * A request that the store received.
+     *
+     * @param body the length of the body, as its bytes don't matter
+     */
+    record ReceivedRequest(String request, Map<String, String> headers, int body) {}
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+    private final List<ReceivedRequest> received = new CopyOnWriteArrayList<>();
+    private final HttpServer server;
+
+    FaultyStore(Answer... answers) {
+        this.answers.addAll(List.of(answers));
+        try {
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.setExecutor(threads);
+        server.createContext("/", this::answer);
+        server.start();
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        int body = exchange.getRequestBody().readAllBytes().length;
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.get(0)));
+        received.add(new ReceivedRequest(exchange.getRequestMethod() + " " + exchange.getRequestURI(), headers, body));
+        try (exchange) {
+            (answers.size() > 1 ? answers.remove() : answers.element()).give(exchange);
+        }
+    }
+
+    static Answer status(int status, String code) {
+        return status(status, code, "Words of the store.");
+    }
+
+    static Answer status(int status, String code, String message) {
+        return xml(status, "<Error><Code>" + code + "</Code><Message>" + message + "</Message></Error>");
+    }
+
+    static Answer xml(int status, String body) {
+        return exchange -> {
+            byte[] bytes = body.getBytes(UTF_8);
+            exchange.getResponseHeaders().add("ETag", "\"tag\"");
+            exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
+            exchange.getResponseBody().write(bytes);
+        };
+    }
+
+    /** Returns an answer that sends the requested range of a body, but hangs up after some bytes. */
+    static Answer cut(byte[] body, int after) {
+        return exchange -> {
+            String range = exchange.getRequestHeaders().getFirst("Range");
+            int from = range == null ? 0 : Integer.parseInt(range.replaceAll("\\D", ""));
+            exchange.getResponseHeaders().add("ETag", "\"tag\"");
+            exchange.sendResponseHeaders(range == null ? 200 : 206, body.length - from);
+            try (OutputStream out = exchange.getResponseBody()) {
+                out.write(body, from, Math.min(after, body.length - from));
+            }
+        };
+    }
+
+    List<ReceivedRequest> received() {
+        return received;
+    }
+
+    List<String> requests() {
+        return received.stream().map(ReceivedRequest::request).toList();
+    }
+
+    String endpoint() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** Opens a place in this store, with negligible pauses between retries. */
+    S3Place open(Map<String, String> environment) throws IOException {
+        S3Address address = S3Address.of(new PlaceSettings("s3://shop/a", endpoint(), "eu-north-1", null), environment);
+        return new S3Place(address, new S3Client(address, new AwsKeys(environment), Duration.ofNanos(1)));
+    }
+
+    S3Place open() throws IOException {
+        return open(Map.of("AWS_ACCESS_KEY_ID", "the-id", "AWS_SECRET_ACCESS_KEY", "the-secret"));
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,111 @@
+package io.lightraft.sql.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Command.Mode;
+import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.ClusterLimits;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.zip.DeflaterOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A new kind of command must be added to the codec and to the code that runs commands; see docs/formats.md. */
+class EveryCommandTests {
+
+    private static final UUID LONG_COMMAND = new UUID(1, 2);
+
+    private static final byte[] INSERT =
+            CommandCodec.encode(new Command.Write(List.of(Statement.of("INSERT INTO t VALUES(7)")), Mode.EACH));
+
+    @TempDir
+    Path directory;
+
+    /** Returns the commands in the order in which they are applied, each with its expected answer. */
+    private List<AppliedCommand> commands() throws Exception {
+        return List.of(
+                new AppliedCommand(
+                        new Command.Write(List.of(Statement.of("CREATE TABLE t(a)")), Mode.EACH),
+                        new StatementResult.Changed(0, 0)),
+                new AppliedCommand(
+                        new Command.Transaction(SessionValues.NONE, null, 1, 0, 0, List.of()),
+                        new StatementResult.Changed(0, 0)),
+                new AppliedCommand(new Command.Part(LONG_COMMAND, 0, INSERT)),
+                new AppliedCommand(new Command.Assembled(LONG_COMMAND, 1), new StatementResult.Changed(1, 1)),
+                new AppliedCommand(new Command.ChangeSettings(Map.of("foreignKeys", 1L))),
+                new AppliedCommand(new Command.Register("a", "b")),
+                new AppliedCommand(new Command.RaiseRules(Rules.NEWEST.version())),
+                new AppliedCommand(
+                        new Command.HashContent(),
+                        new StatementResult.Rows(List.of(new Column("index", null)), List.of(List.of(8L)), 0, 1)),
+                new AppliedCommand(load(), StatementResult.NOTHING));
+    }
+
+    private record AppliedCommand(Command command, StatementResult... results) {}
+
+    private Command.Load load() throws Exception {
+        Path file = directory.resolve("other.sqlite");
+        try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+            other.createStatement().execute("CREATE TABLE loaded(a)");
+        }
+        byte[] bytes = Files.readAllBytes(file);
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (DeflaterOutputStream out = new DeflaterOutputStream(packed)) {
+            out.write(bytes);
+        }
+        byte[] sha256 = MessageDigest.getInstance("SHA-256").digest(bytes);
+        return new Command.Load(true, bytes.length, sha256, () -> new ByteArrayInputStream(packed.toByteArray()));
+    }
+
+    private static byte[] encode(Command command) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(CommandCodec.encode(command));
+        if (command instanceof Command.Load load) {
+            load.packedFile().get().transferTo(bytes);
+        }
+        return bytes.toByteArray();
+    }
+
+    @Test
+    void everyKindGoesThroughTheLogAndIsRun() throws Exception {
+        List<AppliedCommand> commands = commands();
+        assertThat(commands)
+                .extracting(each -> (Object) each.command().getClass())
+                .containsExactlyInAnyOrder((Object[]) Command.class.getPermittedSubclasses());
+
+        try (SqliteStateMachine machine =
+                SqliteStateMachine.open(directory.resolve("node.sqlite"), ClusterLimits.DEFAULT)) {
+            Log log = new Log(0);
+            for (AppliedCommand each : commands) {
+                byte[] bytes = encode(each.command());
+                assertThat(CommandCodec.decode(ByteBuffer.wrap(bytes)))
+                        .hasSameClassAs(each.command())
+                        .usingRecursiveComparison()
+                        .ignoringFields("packedFile", "statements") // these are streams
+                        .isEqualTo(each.command());
+                assertThat(machine.apply(List.of(log.entry(bytes))))
+                        .as("%s", each.command().getClass())
+                        .containsExactly(Arrays.asList(each.results()));
+            }
+            assertThat(Log.run(machine, "SELECT count(*) FROM loaded").get(0)).isInstanceOf(StatementResult.Rows.class);
+        }
+    }
+}

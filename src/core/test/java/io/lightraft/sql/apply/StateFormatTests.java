@@ -1,0 +1,313 @@
+package io.lightraft.sql.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.Golden;
+import io.lightraft.node.api.state.StateMachine;
+import io.lightraft.node.api.state.UnappliableEntryException;
+import io.lightraft.raft.api.ConfState;
+import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Command.Mode;
+import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.Commands;
+import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.RecordedStatement.Moment;
+import io.lightraft.sql.command.ResultCodec;
+import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.table.InternalTables;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pins the formats of commands, stored results and Lightraft's own tables, which are also a snapshot's metadata. */
+class StateFormatTests {
+
+    private static final UUID ID = new UUID(1, 2);
+
+    private static final List<StatementResult> RESULTS = List.of(
+            new StatementResult.Changed(3, 12),
+            new StatementResult.Rows(
+                    List.of(new Column("a", "TEXT"), new Column("b", null)), List.of(Arrays.asList("x", null)), 1, 13),
+            new StatementResult.Failed(19, "UNIQUE constraint failed: t.a"));
+
+    /** The commands that are new in format 2. */
+    private static final Map<String, Command> COMMANDS = Map.of(
+            "write",
+            new Command.Write(
+                    List.of(Statement.of("DELETE FROM t")),
+                    Mode.UNTIL_FAILURE,
+                    new SessionValues(null, 0, Settings.NONE.with(Setting.QUERY_ONLY, true)),
+                    null),
+            "transaction",
+            transaction(IdempotencyKey.ofTransaction(ID)),
+            "part",
+            new Command.Part(ID, 3, new byte[] {7, 8}),
+            "assembled",
+            new Command.Assembled(ID, 4),
+            "change-settings",
+            new Command.ChangeSettings(Map.of("steps", 5L)),
+            "raise-semantics",
+            new Command.RaiseRules(3));
+
+    private static final String REGISTRY = "_lightraft_registry";
+
+    /** The command that is new in format 3. */
+    private static final Command.Load LOAD =
+            new Command.Load(true, 5, new byte[32], () -> new ByteArrayInputStream(new byte[] {7, 8}));
+
+    @TempDir
+    Path directory;
+
+    private final Golden first = Golden.of("state-1.txt");
+    private final Golden golden = Golden.of("state-2.txt");
+    private final Golden third = Golden.of("state-3.txt");
+    private final Golden fourth = Golden.of("state-4.txt");
+
+    @Test
+    void theFormatIsWhatItWas() throws Exception {
+        Map<String, String> now = new TreeMap<>();
+        now.put("old-write", Golden.hex(CommandCodec.encode(oldWrite())));
+        COMMANDS.forEach((name, command) -> now.put(name, Golden.hex(CommandCodec.encode(command))));
+        now.put("results", Golden.hex(ResultCodec.encode(RESULTS, 1000)));
+        now.put(
+                "conf-state",
+                InternalTables.text(new ConfState(List.of(1L, 2L), List.of(4L), List.of(3L), List.of(5L), true)));
+        try (SqliteStateMachine machine = open()) {
+            now.putAll(tables(machine));
+        }
+        now.remove(REGISTRY); // new in format 3
+        now.keySet().removeAll(fourth.names());
+        golden.assertEqual(now);
+    }
+
+    @Test
+    void format3IsWhatItWas() throws Exception {
+        byte[] head = CommandCodec.encode(LOAD);
+        byte[] file = LOAD.packedFile().get().readAllBytes();
+        byte[] bytes = ByteBuffer.allocate(head.length + file.length)
+                .put(head)
+                .put(file)
+                .array();
+        try (SqliteStateMachine machine = open()) {
+            third.assertEqual(Map.of(
+                    "load",
+                    Golden.hex(bytes),
+                    "register",
+                    Golden.hex(CommandCodec.encode(new Command.Register("user/ann", "{}"))),
+                    REGISTRY,
+                    String.valueOf(tables(machine).get(REGISTRY))));
+        }
+        Command.Load read = (Command.Load) CommandCodec.decode(ByteBuffer.wrap(bytes));
+        assertThat(CommandCodec.encode(read)).isEqualTo(head);
+        assertThat(read.packedFile().get()).hasBinaryContent(file);
+        assertThat(read.packedFile().get()).as("from the beginning").hasBinaryContent(file);
+    }
+
+    @Test
+    void format4IsWhatItWas() throws Exception {
+        try (SqliteStateMachine machine = open()) {
+            Map<String, String> now = tables(machine);
+            now.keySet().retainAll(fourth.names());
+            fourth.assertEqual(now);
+        }
+    }
+
+    private static Map<String, String> tables(SqliteStateMachine machine) throws SQLException {
+        Map<String, String> tables = new TreeMap<>();
+        try (WriteConnection writer = new WriteConnection(machine.file(), machine.limits())) {
+            writer.jdbc()
+                    .queryForList("SELECT name, sql FROM sqlite_schema WHERE sql IS NOT NULL")
+                    .forEach(row -> tables.put(
+                            row.get("name").toString(),
+                            row.get("sql").toString().replaceAll("\\s+", " ")));
+        }
+        return tables;
+    }
+
+    @Test
+    void whatFormat2HasWrittenIsRead() {
+        COMMANDS.forEach((name, command) -> {
+            Command read = CommandCodec.decode(ByteBuffer.wrap(golden.bytes(name)));
+            assertThat(Golden.hex(CommandCodec.encode(read))).as(name).isEqualTo(golden.text(name));
+            assertThat(read).as(name).isInstanceOf(command.getClass());
+        });
+    }
+
+    @Test
+    void whatFormat1HasWrittenIsRead() {
+        assertThat(Golden.hex(CommandCodec.encode(CommandCodec.decode(ByteBuffer.wrap(first.bytes("command"))))))
+                .isEqualTo(first.text("command"))
+                .isEqualTo(golden.text("old-write"));
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(first.bytes("transaction"))))
+                .isEqualTo(transaction(null));
+        assertThat(ResultCodec.decode(first.bytes("results"))).isEqualTo(RESULTS);
+        assertThat(InternalTables.confState(first.text("conf-state")).votersOutgoing())
+                .containsExactly(3L);
+    }
+
+    /** A database of the previous release stays as it is until all nodes know the new rules. */
+    @Test
+    void aFileOfFormat1GetsTheTablesOfNewerOnesWithAnEntry() throws Exception {
+        try (Connection old = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("x.sqlite"))) {
+            for (String table : List.of("state", "rowid", "skips", "members", "recoveries", "keys", "key_limits")) {
+                old.createStatement().execute(first.text("_lightraft_" + table));
+            }
+            old.createStatement()
+                    .execute("INSERT INTO _lightraft_state VALUES(1, 1, 0, 0, '1||||false', 0, 0, 0, 0, 0,"
+                            + " 50000000, 8000000, 4000000, 8000000, 1)");
+            old.createStatement().execute("INSERT INTO _lightraft_key_limits VALUES(1, 1000, 10, 1000)");
+        }
+        try (SqliteStateMachine machine = open()) {
+            assertThat(machine.rules().inForce().getAsInt()).isEqualTo(1);
+            assertThat(Log.run(
+                            machine,
+                            "CREATE TABLE p(a PRIMARY KEY)",
+                            "CREATE TABLE c(a REFERENCES p)",
+                            "INSERT INTO c VALUES(1)"))
+                    .as("foreign keys are enforced as they were")
+                    .last()
+                    .isEqualTo(new StatementResult.Failed(787, "FOREIGN KEY constraint failed"));
+            Log log = new Log(machine.applied().index());
+            machine.apply(List.of(log.entry(new Command.RaiseRules(2))));
+            assertThat(machine.rules().inForce().getAsInt()).isEqualTo(2);
+            machine.apply(List.of(log.entry(new Command.RaiseRules(2)))); // from another leader, say
+            assertThat(machine.registry()).isEmpty();
+            machine.apply(List.of(log.entry(new Command.RaiseRules(3))));
+            machine.apply(List.of(log.entry(new Command.Register("user/ann", "{}"))));
+            assertThat(machine.registry()).isEqualTo(Map.of("user/ann", "{}"));
+            try (SqliteStateMachine made =
+                    SqliteStateMachine.open(directory.resolve("made.sqlite"), ClusterLimits.DEFAULT)) {
+                machine.apply(List.of(log.entry(new Command.RaiseRules(4))));
+                assertThat(tables(machine)).containsAllEntriesOf(tables(made));
+            }
+        }
+        try (SqliteStateMachine again = open()) {
+            assertThat(again.rules().inForce().getAsInt()).isEqualTo(4);
+        }
+    }
+
+    /** The leader of a new cluster says which rules all its nodes know. */
+    @Test
+    void aNewClusterWithANodeOfTheReleaseBeforeBeginsByItsRules() throws Exception {
+        try (SqliteStateMachine machine =
+                        SqliteStateMachine.open(directory.resolve("new.sqlite"), ClusterLimits.DEFAULT);
+                SqliteStateMachine made =
+                        SqliteStateMachine.open(directory.resolve("made.sqlite"), ClusterLimits.DEFAULT)) {
+            machine.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+            Log log = new Log(1);
+            machine.apply(List.of(log.entry(new Command.RaiseRules(3))));
+            assertThat(machine.rules().inForce().getAsInt()).isEqualTo(3);
+            assertThat(Log.run(machine, "CREATE TABLE t(a)", "INSERT INTO t VALUES(1)"))
+                    .noneMatch(result -> result instanceof StatementResult.Failed);
+
+            log = new Log(machine.applied().index());
+            machine.apply(List.of(log.entry(new Command.RaiseRules(4))));
+            machine.apply(List.of(log.entry(new Command.RaiseRules(3)))); // arrives late, from an earlier leader
+            assertThat(machine.rules().inForce().getAsInt()).isEqualTo(4);
+            assertThat(tables(machine)).containsAllEntriesOf(tables(made));
+        }
+    }
+
+    @Test
+    void aNewClusterCanBeginWithVersion4() {
+        try (SqliteStateMachine machine = open()) {
+            machine.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+            machine.apply(List.of(new Log(1).entry(new Command.RaiseRules(4))));
+
+            assertThat(machine.rules().inForce().getAsInt()).isEqualTo(4);
+            assertThat(machine.allowsGroupCommit()).isFalse();
+        }
+    }
+
+    @Test
+    void aNewerNumberIsRefusedInOneLine() throws Exception {
+        byte[] command = golden.bytes("write");
+        command[0] = 6;
+        assertThatThrownBy(() -> CommandCodec.decode(ByteBuffer.wrap(command)))
+                .hasMessage("command format version 6 is not known to this release (it knows 5); start a newer"
+                        + " release");
+        byte[] results = golden.bytes("results");
+        results[0] = 2;
+        assertThatThrownBy(() -> ResultCodec.decode(results))
+                .hasMessage("results of format version 2 are not known to this release (it knows 1); start a newer"
+                        + " release");
+
+        Path copy = directory.resolve("copy");
+        try (SqliteStateMachine machine = open()) {
+            assertThatThrownBy(() -> machine.apply(List.of(new Log(0).entry(new Command.RaiseRules(6)))))
+                    .isInstanceOf(UnappliableEntryException.class)
+                    .hasMessageContaining("rules of version 6, which this release does not know (it knows 5); start a"
+                            + " newer release");
+            try (WriteConnection writer = new WriteConnection(machine.file(), machine.limits())) {
+                writer.execute("UPDATE _lightraft_state SET format_version = 6");
+            }
+            assertThatThrownBy(() -> machine.copyTo(copy))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageEndingWith("has format version 6, which is not known to this release (it knows 5); start"
+                            + " a newer release");
+            assertThatThrownBy(() -> machine.inspect(copy))
+                    .isInstanceOf(IOException.class)
+                    .hasMessage("can't read " + copy + ": the database has format version 6, which is not known to this"
+                            + " release (it knows 5); start a newer release");
+        }
+        assertThatThrownBy(this::open)
+                .isInstanceOf(NodeFault.class)
+                .hasMessage("can't open the database " + directory.resolve("x.sqlite") + ": the database has format"
+                        + " version 6, which is not known to this release (it knows 5); start a newer release");
+    }
+
+    private static Command oldWrite() {
+        Map<String, @Nullable Object> named = new LinkedHashMap<>();
+        named.put("n", 1.5);
+        named.put("m", "ü");
+        Statement first = new Statement(
+                "INSERT INTO t VALUES(?, ?, ?)", Arrays.asList(-1L, null, new byte[] {7, 8}), new LinkedHashMap<>());
+        return Commands.write(
+                new ArrayList<>(List.of(first, new Statement("DELETE FROM t WHERE a = :n", List.of(), named))),
+                true,
+                33L,
+                new IdempotencyKey("order-17", "00ff"),
+                7);
+    }
+
+    private static Command transaction(@Nullable IdempotencyKey key) {
+        return new Command.Transaction(
+                SessionValues.NONE,
+                key,
+                40,
+                -5,
+                2,
+                List.of(
+                        new RecordedStatement(
+                                Statement.of("INSERT INTO t VALUES(1)"), new Moment(1_790_000_000_123L, 1)),
+                        new RecordedStatement(Statement.of("SAVEPOINT s"), new Moment(1_790_000_000_124L, 2))));
+    }
+
+    private SqliteStateMachine open() {
+        return SqliteStateMachine.open(directory.resolve("x.sqlite"), ClusterLimits.DEFAULT);
+    }
+}

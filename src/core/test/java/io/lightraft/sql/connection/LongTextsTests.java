@@ -1,0 +1,64 @@
+package io.lightraft.sql.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.sqlite.SQLiteConnection;
+
+class LongTextsTests {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+        SELECT trim(a)                      | 0
+        SELECT trim(a, b)                   | 4000
+        SELECT "RTrim" (a, 'x')             | 4000
+        SELECT instr(a, b)                  | 200000
+        SELECT instr(a, trim(b, 'x'))       | 4000
+        INSERT INTO trim VALUES(1, 2)       | 0
+        REPLACE INTO t(a) VALUES(1)         | 0
+        SELECT subtrim(a, b)                | 0
+        SELECT trim/**/(a, b)               | 4000
+        SELECT trim(/*)*/a, b)              | 4000
+        SELECT '--', instr /*(*/ (a, b)     | 200000
+        SELECT 1 -- trim(a, b)              | 0
+        """)
+    void knowsWhichCallsLongTextsAreNotGoodFor(String sql, int shortest) {
+        assertThat(LongTexts.callLimit(sql)).isEqualTo(shortest);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+        INSERT INTO indexed VALUES(1, 2)           | true
+        INSERT INTO "odd""one" VALUES(1)           | true
+        INSERT INTO [odd"one] VALUES(1)            | true
+        UPDATE parent SET id = 2                   | true
+        DELETE FROM grandparent                    | true
+        REINDEX                                    | true
+        REINDEX by_trimmed                         | true
+        PRAGMA integrity_check                     | true
+        SELECT * FROM pragma_quick_check           | true
+        INSERT INTO plain VALUES(1)                | false
+        """)
+    void knowsWhatAStatementReachesWithoutSayingSo(String sql, boolean concerned) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
+                Statement statement = connection.createStatement()) {
+            statement.executeUpdate("""
+                    CREATE TABLE plain(a);
+                    CREATE TABLE indexed(a, b);
+                    CREATE INDEX by_trimmed ON indexed(trim(a, b));
+                    CREATE TABLE "odd""one"(a, b AS (trim(a, 'x')));
+                    CREATE TABLE grandparent(id INTEGER PRIMARY KEY);
+                    CREATE TABLE parent(id INTEGER PRIMARY KEY REFERENCES grandparent ON DELETE CASCADE);
+                    CREATE TABLE child(id REFERENCES "parent" ON UPDATE CASCADE, a, b, CHECK (instr(a, b) = 0))""");
+
+            assertThat(LongTexts.ofReader((SQLiteConnection) connection, 1_000_000)
+                            .hasSlowCalls(sql))
+                    .isEqualTo(concerned);
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Commands that need no cluster, only the place of the continuous backup: {@code restore} and {@code backups}. */
-@NullMarked
-package io.lightraft.app.archive;
-
-import org.jspecify.annotations.NullMarked;

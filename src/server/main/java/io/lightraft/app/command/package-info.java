@@ -1,5 +1,0 @@
-/** What all commands share: how their arguments are parsed, and their exit codes. */
-@NullMarked
-package io.lightraft.app.command;
-
-import org.jspecify.annotations.NullMarked;

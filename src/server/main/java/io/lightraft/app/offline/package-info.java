@@ -1,5 +1,0 @@
-/** Commands that work on the data of a node while it doesn't run: {@code recover} and {@code skip}. */
-@NullMarked
-package io.lightraft.app.offline;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,156 @@
+package io.lightraft.cli;
+
+import io.lightraft.app.CertificateWatch;
+import io.lightraft.app.meter.BackupMeters;
+import io.lightraft.app.meter.CertificateMeters;
+import io.lightraft.app.meter.ClientMeters;
+import io.lightraft.app.meter.ReplicaMeters;
+import io.lightraft.app.meter.StorageMeters;
+import io.lightraft.app.meter.TransactionMeters;
+import io.lightraft.app.meter.TransportMeters;
+import io.lightraft.backup.save.BackupStatus;
+import io.lightraft.backup.save.ContinuousBackup;
+import io.lightraft.node.Replica;
+import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.health.Quarantine;
+import io.lightraft.node.snapshot.Snapshots;
+import io.lightraft.node.storage.DurableLog;
+import io.lightraft.node.transport.HttpTransport;
+import io.lightraft.server.admin.AdminConfiguration;
+import io.lightraft.server.hrana.HranaApi;
+import io.lightraft.server.http.actuator.ActuatorConfiguration;
+import io.lightraft.server.tcp.QueryListener;
+import io.lightraft.sql.RequestLog;
+import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Directories;
+import io.lightraft.sql.transaction.TransactionServer;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.health.application.DiskSpaceHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.util.unit.DataSize;
+
+/** The actuator and {@code /admin}. They live in a child context that starts once the node is serving. */
+@Configuration(proxyBeanMethods = false)
+// With an application's or the tests' libraries on the class path, Spring would try to configure a DataSource.
+@EnableAutoConfiguration(excludeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+@Import({ActuatorConfiguration.class, AdminConfiguration.class})
+class ManagementConfiguration {
+
+    /** With less free disk space a node's health is DOWN. This is also Spring Boot's default. */
+    private static final int MIN_FREE_MEGABYTES = 10;
+
+    @Bean
+    MeterBinder replicaMeters(Supplier<ReplicaStatus> status) {
+        return new ReplicaMeters(status);
+    }
+
+    @Bean
+    MeterBinder storageMeters(
+            Replica<List<StatementResult>> replica,
+            Snapshots snapshots,
+            DurableLog log,
+            SqliteStateMachine stateMachine) {
+        return new StorageMeters(replica, snapshots, log, stateMachine.file());
+    }
+
+    @Bean
+    MeterBinder clientMeters(RequestLog requests, QueryListener listener, HranaApi hrana) {
+        return new ClientMeters(requests, listener, hrana);
+    }
+
+    @Bean
+    MeterBinder transactionMeters(TransactionServer transactions) {
+        return new TransactionMeters(transactions);
+    }
+
+    @Bean
+    MeterBinder certificateMeters(CertificateWatch certificates) {
+        return new CertificateMeters(certificates::validities);
+    }
+
+    @Bean
+    MeterBinder backupMeters(@Nullable ContinuousBackup backup) {
+        return backup == null ? registry -> {} : new BackupMeters(backup);
+    }
+
+    /** {@code backup} in /actuator/health. Never DOWN, because the node works just as well without a backup. */
+    @Bean
+    HealthIndicator backupHealthIndicator(@Nullable ContinuousBackup backup) {
+        return () -> {
+            BackupStatus status = backup == null ? null : backup.status();
+            Health.Builder health = Health.up();
+            if (status != null) {
+                health.withDetail("unsavedSeconds", status.unsavedSeconds());
+                health.withDetails(status.alarms());
+            }
+            return health.build();
+        };
+    }
+
+    @Bean
+    MeterBinder transportMeters(HttpTransport transport) {
+        return new TransportMeters(transport::otherClusters);
+    }
+
+    /** {@code otherClusters} in /actuator/health. Never DOWN, because the side with a quorum keeps serving. */
+    @Bean
+    HealthIndicator otherClustersHealthIndicator(HttpTransport transport) {
+        return () -> {
+            String alarm = transport.otherClusters();
+            return alarm == null
+                    ? Health.up().build()
+                    : Health.up().withDetail("alarm", alarm).build();
+        };
+    }
+
+    /** {@code diskSpace} in /actuator/health. Checks the disk with the data, not that of the working directory. */
+    @Bean
+    HealthIndicator diskSpaceHealthIndicator(SqliteStateMachine stateMachine) {
+        return new DiskSpaceHealthIndicator(
+                Directories.of(stateMachine.file()).toFile(), DataSize.ofMegabytes(MIN_FREE_MEGABYTES));
+    }
+
+    /** {@code certificates} in /actuator/health. Never DOWN: a certificate that expires tomorrow works today. */
+    @Bean
+    HealthIndicator certificatesHealthIndicator(CertificateWatch certificates) {
+        return () -> {
+            Health.Builder health = Health.up();
+            certificates
+                    .validities()
+                    .forEach((port, all) -> health.withDetail(
+                            port,
+                            all.stream()
+                                    .map(validity -> Map.of(
+                                            "file", validity.file(),
+                                            "subject", validity.subject(),
+                                            "until", validity.until().toString(),
+                                            "daysLeft", validity.daysLeft(Instant.now())))
+                                    .toList()));
+            return health.build();
+        };
+    }
+
+    /** {@code divergence} in /actuator/health. DOWN in quarantine; a mere alarm is shown as a detail. */
+    @Bean
+    HealthIndicator divergenceHealthIndicator(Quarantine quarantine) {
+        return () -> {
+            String reason = quarantine.reason();
+            String alarm = quarantine.alarm();
+            Health.Builder health = reason == null ? Health.up() : Health.down().withDetail("reason", reason);
+            return alarm == null
+                    ? health.build()
+                    : health.withDetail("alarm", alarm).build();
+        };
+    }
+}

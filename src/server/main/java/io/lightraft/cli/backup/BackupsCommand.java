@@ -1,0 +1,220 @@
+package io.lightraft.cli.backup;
+
+import static io.lightraft.backup.restore.Restore.time;
+
+import io.lightraft.app.config.StartupException;
+import io.lightraft.backup.archive.Archive;
+import io.lightraft.backup.archive.BackupOrigin;
+import io.lightraft.backup.archive.Branch;
+import io.lightraft.backup.archive.CopyName;
+import io.lightraft.backup.restore.ClusterChoice;
+import io.lightraft.backup.restore.Inspection;
+import io.lightraft.backup.restore.RestoreTrial;
+import io.lightraft.backup.restore.StatementSearch;
+import io.lightraft.backup.store.Places;
+import io.lightraft.backup.store.api.Place;
+import io.lightraft.backup.store.api.PlaceException;
+import io.lightraft.cli.command.CommandLine;
+import io.lightraft.cli.command.ExitCode;
+import io.lightraft.sql.connection.NativeLibrary;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * The command {@code backups [PLACE]}: lists what can be restored. {@code --around TIME} lists the statements that ran
+ * then, and {@code --check} proves by a restore that the backup is good.
+ */
+public final class BackupsCommand {
+
+    public static final String NAME = "backups";
+
+    private static final String AROUND = "--around";
+    private static final String BRANCH = "--branch";
+    private static final String CHECK = "--check";
+
+    private static final String NO_COPY = " has no copy of the state yet: nothing can be restored from it";
+
+    public static final String USAGE = """
+            backups [PLACE]                  from when to when there are backups, how large, proven when
+            backups [PLACE] --around TIME    which statements ran then, with their indexes
+            backups [PLACE] --check          whether all of it can be read, and a restore gives what the cluster had
+            --branch ID looks at one history only
+            PLACE is a folder or s3://BUCKET/PREFIX, with --endpoint URL, --region REGION, --key-file FILE as in [backup];
+            without PLACE, the one in [backup] of lightraft.toml, whose keys these options override""";
+
+    private final PrintStream out;
+    private final ArchiveCommand command;
+
+    public BackupsCommand(PrintStream out, PrintStream errors) {
+        this.out = out;
+        this.command = new ArchiveCommand(NAME, errors);
+    }
+
+    /**
+     * Runs the command.
+     *
+     * @param properties looks up system properties, as for a node's start
+     * @return the exit code: 0 if there is a backup and it passes any requested check, or 1 with the reason printed
+     */
+    public int run(List<String> arguments, UnaryOperator<@Nullable String> properties) {
+        return command.run(() -> {
+            CommandLine line =
+                    CommandLine.of(arguments, USAGE, PlaceOfCluster.withOptions(AROUND, BRANCH), Set.of(CHECK));
+            String time = line.value(AROUND);
+            Long around = time == null ? null : TimeParser.millis(time);
+            if (line.words().size() > 1) {
+                throw new StartupException(USAGE);
+            }
+            String word = line.words().isEmpty() ? null : line.words().get(0);
+            try (Place place = Places.open(PlaceOfCluster.of(word, line, properties, USAGE))) {
+                Archive archive = Archive.read(place);
+                String branch = line.value(BRANCH);
+                List<Branch> branches = branch == null
+                        ? archive.branches()
+                        : archive.find(branch).stream().toList();
+                if (branches.isEmpty()) {
+                    throw new IOException("there is no backup at " + place);
+                }
+                if (line.flags().contains(CHECK)) {
+                    return check(place, branches);
+                }
+                if (around == null) {
+                    return list(place, branches);
+                }
+                String cluster = PlaceOfCluster.cluster(word, line, properties);
+                return around(place, ClusterChoice.among(place, branches, cluster), around);
+            }
+        });
+    }
+
+    private int list(Place place, List<Branch> branches) throws IOException {
+        for (Branch branch : branches) {
+            CopyName first = branch.copies().isEmpty() ? null : branch.copies().get(0);
+            out.println(branch.id() + (first == null ? "" : "  " + cluster(place, first)));
+            if (first == null) {
+                out.println(" " + NO_COPY);
+                continue;
+            }
+            listRanges(branch);
+            out.println("  " + size(branch.bytes()) + ": "
+                    + count(branch.copies(), "copy", "copies") + " of the state, "
+                    + count(branch.pieces(), "piece", "pieces") + " of the log");
+            out.println(branch.newestProof()
+                    .map(proof -> "  proven " + time(proof.atMillis()) + ", up to index " + proof.index())
+                    .orElse("  not proven yet: backups --check does it now"));
+        }
+        return ExitCode.DONE;
+    }
+
+    private void listRanges(Branch branch) {
+        branch.ranges()
+                .forEach(range -> out.println("  any moment from "
+                        + time(range.from().clockMillis()) + " to " + time(range.lastMillis()) + ", index "
+                        + range.from().index() + " to " + range.lastIndex()));
+        branch.gaps()
+                .forEach(gap -> out.println("  missing in the log: "
+                        + (gap.first() == gap.last()
+                                ? "entry " + gap.first()
+                                : "entries " + gap.first() + " to " + gap.last())));
+    }
+
+    private static String size(long bytes) {
+        return bytes < 10 << 20 ? (bytes + 1023 >> 10) + " KiB" : (bytes >> 20) + " MiB";
+    }
+
+    private static String count(List<?> files, String one, String more) {
+        return files.size() + " " + (files.size() == 1 ? one : more);
+    }
+
+    private static String cluster(Place place, CopyName copy) {
+        try {
+            return "cluster " + copy.readHead(place).origin().cluster();
+        } catch (IOException e) {
+            return "can't be read: " + e.getMessage();
+        }
+    }
+
+    private int around(Place place, List<Branch> branches, long millis) throws IOException {
+        Branch branch = branches.stream()
+                .filter(each -> each.lastWriteMillisAtOrBefore(millis) > 0)
+                .max(Comparator.comparing((Branch each) -> each.lastWriteMillisAtOrBefore(millis))
+                        .thenComparing(Branch::id))
+                .orElseThrow(() -> new IOException("the log at " + place + " begins later than " + time(millis)));
+        List<StatementSearch.Line> lines = StatementSearch.around(place, branch, millis);
+        lines.forEach(line -> out.println(time(line.clockMillis()) + "  " + line.index() + "  " + line.text()));
+        if (lines.isEmpty()) {
+            out.println("the backup has no write of the minute before " + time(millis)
+                    + ", nor of the one after it; what is new gets there after intervalSeconds");
+        } else {
+            if (branches.size() > 1) {
+                out.println("This is of " + branch.id() + ". --branch names one of the others: "
+                        + branches.stream()
+                                .map(Branch::id)
+                                .filter(id -> !id.equals(branch.id()))
+                                .collect(Collectors.joining(", ")));
+            }
+            out.println("restore " + (branches.size() > 1 ? "--branch " + branch.id() + " " : "")
+                    + "--index N gives the state after entry N; to leave a statement out, take the index before it");
+        }
+        return ExitCode.DONE;
+    }
+
+    private int check(Place place, List<Branch> branches) throws IOException {
+        Path scratch = Files.createTempDirectory("lightraft-check-");
+        try {
+            NativeLibrary.load(scratch);
+            int good = 0;
+            int others = 0;
+            for (Branch branch : branches) {
+                if (branch.copies().isEmpty()) {
+                    out.println(branch.id() + NO_COPY);
+                } else if (check(place, branch, scratch.resolve("restored.sqlite"))) {
+                    good++;
+                } else {
+                    others++;
+                }
+            }
+            return good > 0 && others == 0 ? ExitCode.DONE : ExitCode.FAILED;
+        } finally {
+            FileSystemUtils.deleteRecursively(scratch);
+        }
+    }
+
+    /** Reads all files, and tries a restore. */
+    private boolean check(Place place, Branch branch, Path scratch) throws IOException {
+        Inspection inspection = Inspection.of(place, branch, command.progress());
+        List<String> faults = new ArrayList<>(inspection.faults());
+        CopyName proven = null;
+        if (faults.isEmpty()) {
+            try {
+                proven = new RestoreTrial(place, BackupOrigin.here("", ""), command.progress(), scratch)
+                        .run(branch)
+                        .copy();
+            } catch (IOException e) {
+                PlaceException.throwIfTemporary(e);
+                faults.add(String.valueOf(e.getMessage()));
+            }
+        }
+        command.endLine();
+        if (proven != null && branch.gaps().isEmpty()) {
+            out.println("good: " + branch.id()
+                    + ", all of it can be read, and a restore gives what the cluster had at index " + proven.index());
+            return true;
+        }
+        out.println("NOT GOOD: " + branch.id());
+        faults.forEach(fault -> out.println("  " + fault));
+        out.println("  what can be restored:" + (inspection.usable().copies().isEmpty() ? " nothing" : ""));
+        listRanges(inspection.usable());
+        return false;
+    }
+}

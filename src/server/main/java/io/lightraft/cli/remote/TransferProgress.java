@@ -1,0 +1,58 @@
+package io.lightraft.cli.remote;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Prints once a second how much of a long stream has been read. */
+final class TransferProgress extends FilterInputStream {
+
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final long bytes;
+    private final PrintStream out;
+    private final AtomicLong read = new AtomicLong();
+    private long nextNanoTime = System.nanoTime() + INTERVAL_NANOS;
+    private boolean shown;
+
+    /**
+     * @param bytes the expected length, or -1 if it is unknown
+     */
+    TransferProgress(InputStream in, long bytes, PrintStream out) {
+        super(in);
+        this.bytes = bytes;
+        this.out = out;
+    }
+
+    /** Whether all expected bytes have been read. */
+    boolean isComplete() {
+        return read.get() >= bytes;
+    }
+
+    @Override
+    public int read() throws IOException {
+        int value = super.read();
+        count(value < 0 ? -1 : 1);
+        return value;
+    }
+
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+        int count = super.read(buffer, offset, length);
+        count(count);
+        return count;
+    }
+
+    private void count(int more) {
+        long soFar = read.addAndGet(Math.max(0, more));
+        boolean ends = shown && (more < 0 || soFar == bytes);
+        if (ends || System.nanoTime() - nextNanoTime > 0) {
+            nextNanoTime = System.nanoTime() + INTERVAL_NANOS;
+            shown = !ends;
+            out.print("\r" + (soFar >> 20) + (bytes < 0 ? "" : " of " + (bytes >> 20)) + " MiB" + (ends ? "\n" : ""));
+        }
+    }
+}

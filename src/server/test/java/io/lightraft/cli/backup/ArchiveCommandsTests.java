@@ -1,0 +1,211 @@
+package io.lightraft.cli.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.backup.archive.Archive;
+import io.lightraft.backup.archive.Branch;
+import io.lightraft.backup.save.SavedCluster;
+import io.lightraft.backup.store.api.PlaceSettings;
+import io.lightraft.cli.command.CommandLine;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** Tests what {@code backups} and {@code restore} report when backup files were changed or deleted. */
+class ArchiveCommandsTests {
+
+    @TempDir
+    Path directory;
+
+    private Path backup;
+    private Path restored;
+    private Branch branch;
+
+    /** Saves copies at indexes 2 and 5, and one piece of the log for each entry from 2 to 8. */
+    @BeforeEach
+    void save() throws IOException {
+        backup = directory.resolve("backup");
+        restored = directory.resolve("out.db");
+        try (SavedCluster cluster = new SavedCluster(directory)) {
+            cluster.write("CREATE TABLE t(a)");
+            branch = cluster.save();
+            for (int i = 3; i <= 8; i++) {
+                cluster.write("INSERT INTO t VALUES(" + i + ")");
+                cluster.save();
+                if (i == 5) {
+                    cluster.copy(branch);
+                }
+            }
+            branch = Archive.read(cluster.place).branches().get(0);
+        }
+    }
+
+    private record Said(int exitCode, String text) {}
+
+    private static Said run(String command, Object... words) {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(said, true, UTF_8);
+        List<String> arguments = Arrays.stream(words).map(String::valueOf).toList();
+        int exitCode = command.equals(RestoreCommand.NAME)
+                ? new RestoreCommand(out, out).run(arguments, key -> null)
+                : new BackupsCommand(out, out).run(arguments, key -> null);
+        return new Said(exitCode, said.toString(UTF_8));
+    }
+
+    private Path truncate(String name) throws IOException {
+        Path file = backup.resolve(name);
+        byte[] bytes = Files.readAllBytes(file);
+        return Files.write(file, Arrays.copyOf(bytes, bytes.length / 2));
+    }
+
+    @Test
+    void aWholeBackupIsGood() {
+        assertThat(run("backups", backup, "--check"))
+                .satisfies(said -> assertThat(said.exitCode()).isZero())
+                .satisfies(said -> assertThat(said.text()).contains("good: " + branch.id(), "at index 5"));
+    }
+
+    @Test
+    void aPieceThatWasDeletedIsMissedInTheList() throws IOException {
+        Files.delete(backup.resolve(branch.pieces().get(5).path()));
+
+        assertThat(run("backups", backup).text()).contains("index 2 to 6", "missing in the log: entry 7");
+        assertThat(run("restore", backup, restored).text()).contains("entry 7 of the log", "--index 6 gives the state");
+        assertThat(run("restore", backup, "--index", 6, restored).exitCode()).isZero();
+        assertThat(run("backups", backup, "--check").exitCode()).isEqualTo(1);
+    }
+
+    /** The check must also cover the newest part of the log, which is in no copy yet. */
+    @Test
+    void aPieceThatWasCutIsNamedWithWhatIsLeft() throws IOException {
+        String last = branch.pieces().get(6).path();
+        truncate(last);
+
+        Said checked = run("backups", backup, "--check");
+        assertThat(checked.exitCode()).isEqualTo(1);
+        assertThat(checked.text()).contains("NOT GOOD", last + " can't be read: it breaks off", "index 2 to 7");
+        assertThat(run("restore", backup, restored).text()).contains(last, "--index 7 gives the state");
+    }
+
+    @Test
+    void aCopyThatWasCutIsNamedAndTheOneBeforeServes() throws IOException {
+        String newest = branch.copies().get(1).path();
+        truncate(newest);
+
+        assertThat(run("backups", backup, "--check").text()).contains(newest + " can't be read", "index 2 to 8");
+        assertThat(run("restore", backup, restored))
+                .satisfies(said -> assertThat(said.exitCode()).isZero())
+                .satisfies(said -> assertThat(said.text())
+                        .contains(newest + " can't be read", "An earlier copy was taken", "the state of index 8"));
+    }
+
+    @Test
+    void withoutAnyCopyNothingIsGood() throws IOException {
+        for (var copy : branch.copies()) {
+            Files.delete(backup.resolve(copy.path()));
+        }
+        assertThat(run("backups", backup, "--check").exitCode()).isEqualTo(1);
+        assertThat(run("restore", backup, restored).text()).contains("there is no copy of the state");
+        assertThat(restored).doesNotExist();
+    }
+
+    /** Each cluster saves to a place that another cluster uses too. */
+    @Test
+    void ofSeveralClustersTheRightOneIsRestored() throws Exception {
+        String other;
+        try (SavedCluster shop = new SavedCluster(directory.resolve("shop"), "shop", backup)) {
+            shop.now = shop.now.plusSeconds(60);
+            shop.write("CREATE TABLE orders(a)");
+            other = shop.save().id();
+        }
+        Path config = config("test");
+
+        for (String command : List.of("restore", "backups")) {
+            Object[] words = command.equals("restore")
+                    ? new Object[] {restored}
+                    : new Object[] {"--around", "2026-12-01T12:00Z"};
+            List<Object> place = new ArrayList<>(List.of(backup));
+            place.addAll(List.of(words));
+            assertThat(run(command, place.toArray()).text())
+                    .contains("several clusters", "--branch " + other + " is of shop", branch.id() + " is of test");
+        }
+        assertThat(run("restore", "--lightraft.config=" + config, restored).exitCode())
+                .isZero();
+        assertThat(tables(restored)).containsExactly("t");
+        Path orders = directory.resolve("orders.db");
+        assertThat(run("restore", backup, "--branch", other, orders).exitCode()).isZero();
+        assertThat(tables(orders)).containsExactly("orders");
+    }
+
+    @Test
+    void theBackupOfAnotherClusterIsOnlyRestoredWhereItIsNamed() throws IOException {
+        Path config = config("shop");
+        for (Object[] words : new Object[][] {{restored}, {"--node", 0}}) {
+            List<Object> arguments = new ArrayList<>(List.of("--lightraft.config", config));
+            arguments.addAll(List.of(words));
+            Said refused = run("restore", arguments.toArray());
+            assertThat(refused.exitCode()).isEqualTo(1);
+            assertThat(refused.text()).contains("no backup of cluster shop", "--branch " + branch.id() + " is of test");
+
+            arguments.addAll(List.of("--branch", branch.id()));
+            assertThat(run("restore", arguments.toArray()).exitCode()).isZero();
+        }
+    }
+
+    @Test
+    void eachOptionOfAPlaceReplacesItsKeyInTheFileAndNoOther() throws IOException {
+        Path config = config("test");
+        Files.writeString(config, "endpoint = 'e'\nregion = 'r'\nkeyFile = 'k'\n", StandardOpenOption.APPEND);
+        String to = backup.toString();
+
+        assertThat(place(config, "--endpoint=x")).isEqualTo(new PlaceSettings(to, "x", "r", Path.of("k")));
+        assertThat(place(config, "--region=x")).isEqualTo(new PlaceSettings(to, "e", "x", Path.of("k")));
+        assertThat(place(config, "--key-file=x")).isEqualTo(new PlaceSettings(to, "e", "r", Path.of("x")));
+        Path key = directory.resolve("old.key");
+        assertThat(run("restore", "--lightraft.config", config, "--key-file", key, restored)
+                        .text())
+                .contains(key.toString());
+    }
+
+    private static PlaceSettings place(Path config, String option) {
+        List<String> arguments = List.of("--lightraft.config=" + config, option);
+        CommandLine line = CommandLine.of(arguments, "", PlaceOfCluster.withOptions(), Set.of());
+        return PlaceOfCluster.of(null, line, key -> null, "");
+    }
+
+    private Path config(String cluster) throws IOException {
+        return Files.writeString(
+                directory.resolve("lightraft.toml"), """
+                [cluster]
+                name = "%s"
+                [[nodes]]
+                clientBindPort = 6453
+                rpcBindPort = 56453
+                [driver]
+                name = "sqlite"
+                pathPrefix = '%s/lightraft'
+                [backup]
+                to = '%s'
+                """.formatted(cluster, directory.resolve("data"), backup));
+    }
+
+    private static List<String> tables(Path file) {
+        SingleConnectionDataSource database = new SingleConnectionDataSource("jdbc:sqlite:" + file, true);
+        try (database) {
+            return new JdbcTemplate(database).queryForList("SELECT name FROM sqlite_schema", String.class);
+        }
+    }
+}
