@@ -17,6 +17,9 @@
   <name>Lightraft Parent</name>
   <description>SQLite, replicated with Raft, for the JVM</description>
 
+  <!-- Empty, or Spring Boot's licence would be inherited. -->
+  <licenses><license/></licenses>
+
   <!-- Modules after the server don't delay spring-boot:run. -->
   <modules>
     <module>src/testing</module>
@@ -244,7 +247,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}</outputDirectory>
               <flattenedPomFilename>published.pom</flattenedPomFilename>
-              <pomElements><name/><description/><licenses>remove</licenses></pomElements>
+              <pomElements><name/><description/></pomElements>
             </configuration>
           </execution>
         </executions>
