@@ -7,12 +7,15 @@ import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.StatementQueue;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a script of any length in the live database as one transaction, ignoring the script's own BEGIN and COMMIT.
@@ -43,6 +46,7 @@ final class ScriptTransaction {
     StatementResult.Changed run(Script script) throws IOException {
         boolean begun = false;
         boolean unfinished = false;
+        ScriptForeignKeys foreignKeys = new ScriptForeignKeys(query -> number(query, script.line()));
         try {
             for (String sql = script.next(); sql != null; sql = script.next()) {
                 ParsedStatement statement = ParsedStatement.of(script.parse(sql));
@@ -56,12 +60,17 @@ final class ScriptTransaction {
                     begun = true;
                     queue.add(new ScriptStatement(BEGIN, script.line()));
                 }
+                if (begun && statement.text().setting() == Setting.FOREIGN_KEYS) {
+                    foreignKeys.set(statement.text().on(), unfinished, script.line());
+                }
+                foreignKeys.before(statement.text(), script.line());
                 queue.add(new ScriptStatement(statement, script.line()));
             }
             if (unfinished) {
                 throw script.unfinished();
             }
             if (begun) {
+                foreignKeys.checkViolations();
                 queue.add(new ScriptStatement(COMMIT, script.line()));
             }
             queue.flush();
@@ -71,11 +80,22 @@ final class ScriptTransaction {
         }
     }
 
+    private long number(Statement query, int line) throws IOException {
+        ScriptStatement statement =
+                new ScriptStatement(ParsedStatement.parse(query).get(0), line);
+        queue.add(statement);
+        queue.flush();
+        return statement.number;
+    }
+
     /** A statement whose failure ends the script. */
     private final class ScriptStatement implements QueuedStatement {
 
         private final ParsedStatement parsed;
         private final int line;
+
+        /** The first value of the last row, if that is an integer. */
+        private long number;
 
         ScriptStatement(ParsedStatement parsed, int line) {
             this.parsed = parsed;
@@ -85,6 +105,11 @@ final class ScriptTransaction {
         @Override
         public ParsedStatement parsed() {
             return parsed;
+        }
+
+        @Override
+        public void row(@Nullable Object[] values) {
+            number = values[0] instanceof Long value ? value : 0;
         }
 
         @Override
