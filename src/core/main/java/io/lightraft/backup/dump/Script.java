@@ -11,6 +11,7 @@ import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +44,11 @@ final class Script {
     /** The line of the first statement that is not valid UTF-8; 0 if there is none. */
     private int firstNonUtf8Line;
 
+    /** Names the first command that would have saved data outside the database; null if there is none. */
+    private @Nullable String unsaved;
+
+    private final List<String> notes = new ArrayList<>();
+
     /**
      * Opens a script.
      *
@@ -69,6 +75,12 @@ final class Script {
             throw failure(SqlErrors.ERROR, "there is no statement in the text");
         }
         isEmpty = false;
+        if (sql != null && unsaved != null && SqlText.parse(sql).kind() == SqlText.Kind.WRITE) {
+            throw failure(
+                    SqlErrors.REFUSED,
+                    "this write may rely on the " + unsaved + ", but a node can't write your files."
+                            + " Save the data with the backup command, and remove that line");
+        }
         return sql == null ? null : unlessShadowTable(sql);
     }
 
@@ -161,17 +173,22 @@ final class Script {
             bytes.write(chunk[next++]);
         }
         String command = bytes.toString().strip();
-        String name = command.split("[\\s;]", 2)[0];
+        String name = ShellCommand.name(command);
         if (command.startsWith("#")) {
             return;
         }
-        switch (ShellCommand.of(name)) {
+        switch (ShellCommand.of(command)) {
             case IGNORED -> {}
+            case SAVES -> {
+                if (unsaved == null) {
+                    unsaved = name + " in line " + (1 + newlines);
+                }
+            }
             case ENDS -> {
                 text.end();
                 chunk = new byte[0];
             }
-            case REFUSED ->
+            case REFUSED, UNKNOWN ->
                 throw failure(
                         SqlErrors.REFUSED,
                         name + " is for sqlite3 itself, and what follows may rely on it. Let sqlite3 make a database of"
@@ -204,14 +221,21 @@ final class Script {
         return all.substring(start);
     }
 
+    void note(String note) {
+        notes.add(note);
+    }
+
     /** Returns notes about the script, to show to the user after the load. */
     List<String> notes() {
-        return firstNonUtf8Line == 0
-                ? List.of()
-                : List.of(
-                        "some text is not in UTF-8, first in line " + firstNonUtf8Line
-                                + ", and was kept byte by byte, as"
-                                + " sqlite3 does. If all of it is in another encoding, convert it with iconv, and load it again");
+        List<String> all = new ArrayList<>(notes);
+        if (firstNonUtf8Line > 0) {
+            all.add("some text is not in UTF-8, first in line " + firstNonUtf8Line + ", and was kept byte by byte, as"
+                    + " sqlite3 does. If all of it is in another encoding, convert it with iconv, and load it again");
+        }
+        if (unsaved != null) {
+            all.add("the " + unsaved + " was skipped, because a node can't write your files");
+        }
+        return all;
     }
 
     /**

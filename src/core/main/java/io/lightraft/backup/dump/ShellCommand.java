@@ -4,23 +4,32 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** A dot command of sqlite3 in a script, and what it means here. */
-enum ShellCommand {
+public enum ShellCommand {
+    /** The command is ignored: it only changes how sqlite3 prints, or what it protects. */
+    IGNORED(".auth .bail .binary .cd .changes .check .connection .crlf .crnl .databases .dbconfig .dbinfo"
+            + " .echo .eqp .expert .explain .filectrl .fullschema .header .headers .help .indexes"
+            + " .indices .intck .limit .lint .log .mode .nonce .nullvalue .print .progress .prompt"
+            + " .scanstats .schema .selftest .separator .sha3sum .show .stats .tables .testcase .testctrl .timeout"
+            + " .timer .trace .version .vfsinfo .vfslist .vfsname .width"),
 
-    /** The command is ignored: it only changes how sqlite3 prints, or writes somewhere else. */
-    IGNORED(".auth .backup .bail .binary .cd .changes .check .connection .crlf .crnl .databases .dbconfig .dbinfo"
-            + " .dbtotxt .dump .echo .eqp .excel .expert .explain .filectrl .fullschema .header .headers .help .indexes"
-            + " .indices .intck .limit .lint .log .mode .nonce .nullvalue .once .output .print .progress .prompt .recover"
-            + " .save .scanstats .schema .selftest .separator .sha3sum .show .stats .tables .testcase .testctrl .timeout"
-            + " .timer .trace .version .vfsinfo .vfslist .vfsname .width .www"),
+    /** The command would save data outside the database, which a node can't do. No write may follow it. */
+    SAVES(".backup .dbtotxt .dump .excel .once .output .recover .save .www"),
 
     /** The command ends the script: nothing after it is read. */
     ENDS(".exit .quit"),
 
     /** The command is refused, because later statements may rely on its effect. */
     REFUSED(".archive .clone .import .imposter .load .open .parameter .read .restore .session .shell .system"
-            + " .unmodule");
+            + " .unmodule"),
+
+    /** Not a command of sqlite3. */
+    UNKNOWN("");
+
+    private static final Pattern OUTPUT_TO_NO_FILE = Pattern.compile(
+            "(?i)\\.o(u|ut|utp|utpu|utput)?(\\s+['\"]?(stdout|stderr|off|nul|/dev/null)['\"]?)?[\\s;]*");
 
     private final Set<String> names;
 
@@ -28,13 +37,21 @@ enum ShellCommand {
         this.names = new TreeSet<>(Arrays.asList(names.split(" ")));
     }
 
+    /** Returns the first word of a command. */
+    static String name(String line) {
+        return line.split("[\\s;]", 2)[0];
+    }
+
     /**
      * Classifies a dot command.
      *
-     * @param name the command as it was typed; like sqlite3, this accepts a prefix
+     * @param line the command with its arguments; like sqlite3, this accepts a prefix of its name
      */
-    static ShellCommand of(String name) {
-        String lower = name.toLowerCase(Locale.ROOT);
+    public static ShellCommand of(String line) {
+        if (OUTPUT_TO_NO_FILE.matcher(line).matches()) {
+            return IGNORED;
+        }
+        String lower = name(line).toLowerCase(Locale.ROOT);
         for (ShellCommand meaning : values()) {
             if (meaning.names.contains(lower)) {
                 return meaning;
@@ -45,6 +62,6 @@ enum ShellCommand {
                 return meaning;
             }
         }
-        return REFUSED; // unknown, so assume the worst
+        return UNKNOWN;
     }
 }

@@ -8,8 +8,10 @@ import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.backup.ShellCommand;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.StatementScanner;
 import java.io.IOException;
 import java.io.Writer;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -67,7 +70,7 @@ final class DotCommands {
                             + " .separator .show .tables .timeout .timer .width")
                     .split(" "));
 
-    private static final Pattern READS_FILE = Pattern.compile("(?i)\\.(import|open|read|restore)\\b");
+    private static final Pattern ONCE = Pattern.compile("(?is)\\.once\\s+\\S+(?<gap>\\s+)(?<sql>.*)");
 
     private final SqlEngine engine;
     private final Session session;
@@ -99,9 +102,18 @@ final class DotCommands {
         this.out = out;
     }
 
-    /** Whether sqlite3 would read a file for this command. Later statements may rely on that file's data. */
-    static boolean readsFile(String command) {
-        return READS_FILE.matcher(command).lookingAt();
+    /** Whether sqlite3 would read or write a file for this command, or run a program. Later writes may rely on that. */
+    static boolean usesFiles(String line) {
+        if (!line.startsWith(".") || commandOf(line).equals(".parameter")) {
+            return false;
+        }
+        Matcher once = ONCE.matcher(line);
+        if (once.matches()) {
+            SqlHead head = SqlHead.of(once.group("sql"));
+            return !head.countsRows() && !head.changesSchema();
+        }
+        ShellCommand meaning = ShellCommand.of(line);
+        return meaning == ShellCommand.SAVES || meaning == ShellCommand.REFUSED;
     }
 
     /** Whether the command may only run after a login, if the cluster has users. */
@@ -133,7 +145,7 @@ final class DotCommands {
             case SessionLogin.COMMAND -> login.run(argument, line, table);
             case ".multiline" -> settings.multiline = onOrOff(command, argument, settings.multiline, table);
             case ".nodes" -> StatusTables.nodes(status.get(), table);
-            case ".once" -> once(argument, table);
+            case ".once" -> once(line, argument, table);
             case ".parameter" -> parameters.run(argument, table);
             case ".print" -> out.write(String.join(" ", CommandWords.of(argument)) + "\n");
             case ".quit", ".exit" -> settings.quit = true;
@@ -148,7 +160,7 @@ final class DotCommands {
                         command + " is not known here, as a node has none of your files. Send the SQL itself, say by"
                                 + " nc HOST PORT < FILE");
             case ".backup", ".dump", ".excel", ".output", ".save" -> {
-                if (!command.equals(".output") || !argument.isEmpty() && !argument.equals("stdout")) {
+                if (usesFiles(line)) {
                     table.error(command + " is not known here, as a node can't write into your files. java -jar"
                             + " lightraft.jar backup app.sql does: docs/backups.md");
                 }
@@ -239,9 +251,12 @@ final class DotCommands {
         settings.readLevel = level;
     }
 
-    private void once(String argument, TableWriter table) throws IOException {
+    private void once(String line, String argument, TableWriter table) throws IOException {
         String[] words = argument.split("\\s+", 2);
-        if (words.length < 2) {
+        Matcher parts = ONCE.matcher(line);
+        // sqlite3's .once FILE, with a space at the end of its line, has been joined with the query after it.
+        boolean savesQuery = parts.matches() && parts.group("gap").contains("\n") && usesFiles(line);
+        if (words.length < 2 || savesQuery) {
             table.error("a key and a statement are missing. Usage: .once KEY STATEMENT");
             return;
         }

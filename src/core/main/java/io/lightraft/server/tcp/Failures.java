@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * a statement within a transaction       COMMIT rolls back
  * one that rolled its transaction back   nothing runs up to COMMIT or ROLLBACK: it was meant for that transaction
  * a write, by Lightraft's fault          no write runs until .continue: it may rely on the missing one
+ * a command that needs a file            the same
  * COMMIT, with TEMP objects left         no write runs until .continue: in SQLite they would still exist
  * </pre>
  *
@@ -91,7 +92,10 @@ final class Failures {
         if (withinTransaction && inTransaction == null) {
             inTransaction = new Failure(typed.line(), message);
         }
-        if (SqlErrors.isOfLightraft(code) && missingWrite == null && isWrite(typed)) {
+        // writefile() is a function of sqlite3's shell.
+        boolean lacksFile =
+                DotCommands.usesFiles(typed.parsed().text().sql()) || message.equals("no such function: writefile");
+        if (missingWrite == null && (lacksFile || SqlErrors.isOfLightraft(code) && isWrite(typed))) {
             missing("the write of line " + typed.line() + ", which is missing", typed.line());
         }
     }
@@ -237,9 +241,6 @@ final class Failures {
     /** Whether the statement counts as a write, that is, whether later statements may rely on it. */
     private static boolean isWrite(TypedStatement typed) {
         SqlText text = typed.parsed().text();
-        if (DotCommands.readsFile(text.sql())) {
-            return true;
-        }
         return switch (text.kind()) {
             case WRITE, TEMPORARY, CONTROL -> true;
             case REFUSED ->

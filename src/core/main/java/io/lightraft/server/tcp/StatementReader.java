@@ -141,6 +141,9 @@ final class StatementReader implements AutoCloseable {
             }
         } else {
             length = prefix;
+            if (newline && prefix > 0) {
+                text[prefix - 1] = '\n'; // tells sqlite3's .once FILE from .once KEY STATEMENT
+            }
         }
         if (newline) {
             line++;

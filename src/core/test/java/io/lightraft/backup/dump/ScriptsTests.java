@@ -89,7 +89,7 @@ class ScriptsTests {
                 .mode is part of the value
                 # as is this');
                 .echo off
-                .output out.csv
+                .output /dev/null
                 SELECT * FROM t;
                 .sep ,
                 .quit
@@ -112,6 +112,17 @@ class ScriptsTests {
                 .isInstanceOf(SqlFailure.class)
                 .hasMessageStartingWith(command.split(" ")[0] + " is for sqlite3 itself")
                 .hasMessageEndingWith("(line 3). Nothing was changed.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {".backup old.db", ".save old.db", ".once old.csv", ".out |gzip > old.gz", ".excel", ".dump t"})
+    void noWriteFollowsACommandThatWouldSaveData(String command) throws Exception {
+        String script = "CREATE TABLE t(a); INSERT INTO t VALUES(1);\n" + command + "\nSELECT * FROM t;\n.output\n";
+        assertThatThrownBy(() -> load((script + "DELETE FROM t;").getBytes(UTF_8)))
+                .isInstanceOf(SqlFailure.class)
+                .hasMessageContaining(command.split(" ")[0] + " in line 2");
+        assertThat(load(script.getBytes(UTF_8))).singleElement().asString().contains("in line 2 was skipped");
     }
 
     @Test

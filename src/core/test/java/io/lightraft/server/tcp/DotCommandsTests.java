@@ -182,7 +182,7 @@ class DotCommandsTests extends ListenerTestSupport {
             assertThat(client.ask(".once lost DELETE FROM t")).contains("Send it again with the same key");
             for (String incomplete : List.of(".once", ".once key", ".once key;", ".once key  ;")) {
                 assertThat(client.ask(incomplete))
-                        .isEqualTo(error("a key and a statement are missing. Usage: .once KEY STATEMENT"));
+                        .startsWith(error("a key and a statement are missing. Usage: .once KEY STATEMENT"));
             }
         }
         assertThat(engine.writeOptions)
@@ -210,6 +210,32 @@ class DotCommandsTests extends ListenerTestSupport {
                     .isEqualTo(error(".timer doesn't know \"maybe\". Usage: .timer on|off"));
             assertThat(client.ask(".nodes 3"))
                     .isEqualTo(error(".nodes takes no argument, but got \"3\". Usage: .nodes"));
+        }
+    }
+
+    @Test
+    void noWriteFollowsACommandThatWouldSaveData() throws IOException {
+        try (NcClient client = connect()) {
+            client.ask("CREATE TABLE t(a); INSERT INTO t VALUES('kept')");
+            for (String saving : List.of(
+                    ".backup old.db",
+                    ".bac old.db",
+                    ".clone old.db",
+                    ".output old.csv",
+                    ".once old.csv",
+                    ".once old.csv \nSELECT * FROM t",
+                    ".once --bom old.csv\nSELECT * FROM t",
+                    ".shell cp a b",
+                    "SELECT writefile('old', a) FROM t")) {
+                client.ask(saving);
+                assertThat(client.ask("DELETE FROM t")).as(saving).contains("not run");
+                client.ask(".continue");
+            }
+            for (String harmless :
+                    List.of(".output", ".output stdout", ".tabels", ".once k INSERT INTO nosuch VALUES(1)")) {
+                client.ask(harmless);
+                assertThat(client.ask("UPDATE t SET a = a")).as(harmless).contains("1 row affected");
+            }
         }
     }
 }
