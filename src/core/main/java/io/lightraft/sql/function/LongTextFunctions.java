@@ -86,7 +86,7 @@ public final class LongTextFunctions extends Function {
         try {
             body.answer(this);
         } catch (Throwable e) {
-            error(OverridingFunction.FAULT + e);
+            error(OverridingFunction.fault(e));
         }
     }
 

@@ -76,7 +76,10 @@ public class OverridingFunction extends Function {
     static final int REAL = 2;
     static final int NULL = 5;
 
-    static final String FAULT = "a function failed on this node: ";
+    private static final String FAULT = "a function failed on this node: ";
+
+    /** The message of this thread's last fault. An error's text alone proves nothing: RAISE can produce any text. */
+    private static final ThreadLocal<String> LAST_FAULT = new ThreadLocal<>();
 
     /** An empty blob, for which the driver gives null. */
     private static final byte[] NO_BYTES = {};
@@ -104,9 +107,14 @@ public class OverridingFunction extends Function {
         Function.create(connection, name, this, count, flags | INNOCUOUS | UTF8);
     }
 
-    /** Whether a statement failed because a function hit a fault of this node. To SQLite that is an ordinary error. */
+    /**
+     * Whether a statement failed because a function hit a fault of this node. To SQLite that is an ordinary error. Call
+     * it once, on the thread that ran the statement.
+     */
     public static boolean isFault(SQLException e) {
-        return SqlErrors.message(e).startsWith(FAULT);
+        String fault = LAST_FAULT.get();
+        LAST_FAULT.remove();
+        return SqlErrors.message(e).equals(fault);
     }
 
     @Override
@@ -116,12 +124,19 @@ public class OverridingFunction extends Function {
                 answer(body.answer(arguments));
             }
         } catch (SQLException e) {
-            error(SqlErrors.isDeterministic(e) ? SqlErrors.message(e) : FAULT + e);
+            error(SqlErrors.isDeterministic(e) ? SqlErrors.message(e) : fault(e));
         } catch (RuntimeException e) {
             error(name + "() can't take this value"); // fails the same way on every node
         } catch (Throwable e) {
-            error(FAULT + e);
+            error(fault(e));
         }
+    }
+
+    /** Records a fault of this node, and returns the error message for it. */
+    static String fault(Throwable cause) {
+        String message = FAULT + cause;
+        LAST_FAULT.set(message);
+        return message;
     }
 
     /** Sets the result through a fast path, if the function has one for these arguments. Returns whether it did. */

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 import org.sqlite.SQLiteConnection;
 
@@ -41,5 +42,21 @@ class OverridingFunctionTests {
     void anErrorIsAFailureOfThisNode() throws SQLException {
         assertThat(OverridingFunction.isFault(failure(new OutOfMemoryError("Java heap space"))))
                 .isTrue();
+    }
+
+    @Test
+    void anErrorThatOnlyReadsLikeAFaultIsNone() throws SQLException {
+        SQLException fault = failure(new OutOfMemoryError("Java heap space"));
+        assertThat(OverridingFunction.isFault(fault)).isTrue();
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE t(a)");
+            statement.execute("CREATE TRIGGER r BEFORE INSERT ON t BEGIN SELECT RAISE(ABORT, new.a); END");
+            SQLException raised = catchThrowableOfType(
+                    SQLException.class,
+                    () -> statement.execute("INSERT INTO t VALUES('" + SqlErrors.message(fault) + "')"));
+            assertThat(SqlErrors.message(raised)).isEqualTo(SqlErrors.message(fault));
+            assertThat(OverridingFunction.isFault(raised)).isFalse();
+        }
     }
 }
