@@ -2,6 +2,7 @@ package io.lightraft.backup.dump;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.sql.ResultSet;
@@ -16,8 +17,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.sqlite.Collation;
-import org.sqlite.Function;
 import org.sqlite.SQLiteConnection;
 
 /**
@@ -29,14 +28,13 @@ final class IntegrityCheck {
     private static final Pattern OF_INDEX =
             Pattern.compile("(a row|rowid|non-unique|wrong|unchecked) .* index (?<name>.*)");
     private static final String REPEATS = "non-unique";
+    private static final String WRONG_COUNT = "wrong # of entries in index ";
     /** Begins a message of our own, about an index that SQLite's check did not get through. */
     private static final String UNCHECKED = "unchecked entries in index ";
 
     /** Matches messages about rows that violate their table's definition, because it was changed later. */
     private static final Pattern OF_VALUES = Pattern.compile("(NULL|\\S+) value in .*|CHECK constraint failed in .*");
 
-    private static final Pattern UNKNOWN =
-            Pattern.compile("(?:unknown|no such) (?<what>function|collation sequence): (?<name>.*?)(\\(\\))?");
     private static final int USUAL_LIMIT = 100;
 
     private static final String TABLES = "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0";
@@ -87,7 +85,7 @@ final class IntegrityCheck {
                         .forEach(complaint -> notes.add("some rows are not as their table wants them: " + complaint));
                 return;
             }
-            rebuild(indexes);
+            rebuild(indexes, complaints);
             seen.addAll(indexes.keySet());
         }
     }
@@ -95,22 +93,18 @@ final class IntegrityCheck {
     /** Returns the distinct messages of SQLite's integrity check, without row numbers. */
     private Set<String> complaints() throws SQLException {
         try (SQLiteConnection connection = connections.open()) {
-            Set<String> defined = new HashSet<>();
-            boolean oneByOne = false;
-            while (true) {
-                try {
-                    return oneByOne ? ofOrdinaryTables(connection) : ofWholeFile(connection);
-                } catch (SQLException e) {
-                    Matcher unknown = UNKNOWN.matcher(SqlErrors.message(e));
-                    if (unknown.matches() && defined.add(unknown.group())) {
-                        standIn(connection, unknown.group("what"), unknown.group("name"));
-                    } else if (!oneByOne && SqlErrors.isDeterministic(e)) {
-                        oneByOne = true; // a virtual table can't be opened, e.g. its tokenizer is missing
-                    } else {
-                        throw e;
-                    }
+            StandIns standIns = new StandIns(connection, StandIns.Behavior.GUESS);
+            Set<String> kinds = new LinkedHashSet<>();
+            try {
+                standIns.run(() -> kinds.addAll(ofWholeFile(connection)));
+            } catch (SQLException e) {
+                if (!SqlErrors.isDeterministic(e)) {
+                    throw e;
                 }
+                // A virtual table can't be opened, e.g. its tokenizer is missing.
+                standIns.run(() -> kinds.addAll(ofOrdinaryTables(connection)));
             }
+            return kinds;
         }
     }
 
@@ -159,31 +153,7 @@ final class IntegrityCheck {
         return count;
     }
 
-    /** Defines a stub for an application's function or collation, so that everything else can be checked. */
-    private static void standIn(SQLiteConnection connection, String what, String name) throws SQLException {
-        if (what.equals("function")) {
-            Function.create(
-                    connection,
-                    name,
-                    new Function() {
-                        @Override
-                        protected void xFunc() throws SQLException {
-                            result();
-                        }
-                    },
-                    -1,
-                    Function.FLAG_DETERMINISTIC);
-        } else {
-            Collation.create(connection, name, new Collation() {
-                @Override
-                protected int xCompare(String a, String b) {
-                    return a.compareTo(b);
-                }
-            });
-        }
-    }
-
-    private void rebuild(Map<String, String> indexes) throws SQLException, IOException {
+    private void rebuild(Map<String, String> indexes, Set<String> complaints) throws SQLException, IOException {
         try (SQLiteConnection connection = connections.open()) {
             for (Map.Entry<String, String> index : indexes.entrySet()) {
                 String name = Token.quoted(index.getKey());
@@ -199,9 +169,14 @@ final class IntegrityCheck {
                                 + why + ". Remove the rows that repeat others, and load it again");
                     } else if (repeats) {
                         notes.add("the index " + name + " is unique, and some rows repeat others: " + why);
-                    } else if (!UNKNOWN.matcher(why).matches()) {
+                    } else if (!StandIns.isMissing(e)) {
                         throw e;
-                    } // else no node can write to that table, so it is harmless
+                    } else if (complaints.contains(WRONG_COUNT + index.getKey())) {
+                        // Queries such as count(*) would still read it. libSQL keeps its vector indexes empty.
+                        SqliteConnections.execute(connection, "DROP INDEX " + name);
+                        notes.add("the index " + name
+                                + " was left out: it doesn't match its table, and can't be rebuilt (" + why + ")");
+                    } // else it has an entry for each row, and no node can write to its table
                 }
             }
         }

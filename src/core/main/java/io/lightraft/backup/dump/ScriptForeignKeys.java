@@ -1,4 +1,4 @@
-package io.lightraft.sql.backup;
+package io.lightraft.backup.dump;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;

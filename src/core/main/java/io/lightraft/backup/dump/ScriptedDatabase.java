@@ -7,13 +7,16 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.QuerySize;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -39,6 +42,7 @@ final class ScriptedDatabase {
             Pattern.compile("CREATE\\s+(TEMP\\s+|TEMPORARY\\s+)?(VIEW|TRIGGER)\\b", Pattern.CASE_INSENSITIVE);
 
     private final SQLiteConnection connection;
+    private final Script script;
     /** The sizes of the views and tables that the script has created. */
     private final RelationSizes sizes = new RelationSizes(null, Map.of());
     /** INSERTs waiting to run together, which loads a dump as fast as sqlite3 does. {@link #lines} has their lines. */
@@ -52,7 +56,8 @@ final class ScriptedDatabase {
      */
     private boolean mayRollBack;
 
-    private ScriptedDatabase(SQLiteConnection connection) {
+    private ScriptedDatabase(SQLiteConnection connection, Script script) {
+        this.script = script;
         this.connection = connection;
     }
 
@@ -72,7 +77,7 @@ final class ScriptedDatabase {
             functions.use(
                     System.currentTimeMillis(), ThreadLocalRandom.current().nextLong(), 0);
             session.setCanceller(() -> interrupt(connection));
-            return new ScriptedDatabase(connection).run(script);
+            return new ScriptedDatabase(connection, script).run();
         } catch (SQLException e) {
             throw new IOException("can't make a database of the text: " + SqlErrors.message(e), e);
         } finally {
@@ -88,7 +93,7 @@ final class ScriptedDatabase {
         }
     }
 
-    private StatementResult.Changed run(Script script) throws IOException, SQLException {
+    private StatementResult.Changed run() throws IOException, SQLException {
         for (String sql = script.next(); sql != null; sql = script.next()) {
             if (onlyInserts(sql)) {
                 insert(sql, script.line());
@@ -212,12 +217,43 @@ final class ScriptedDatabase {
 
     private void run(String sql, int line) throws SQLException {
         try {
-            SqliteConnections.execute(connection, sql);
+            execute(sql);
         } catch (SQLException e) {
             if (SqlErrors.isDiskFull(e)) {
                 throw e;
             }
             throw Script.failure(SqlErrors.code(e), SqlErrors.message(e), line);
+        }
+    }
+
+    /** Runs a statement. Those of a dump may name functions and collations that only its application had. */
+    private void execute(String sql) throws SQLException {
+        try {
+            SqliteConnections.execute(connection, sql);
+        } catch (SQLException e) {
+            SqlHead head = SqlHead.of(sql);
+            boolean creates = head.verb().equals("CREATE");
+            if (!StandIns.isMissing(e)) {
+                throw e;
+            } else if (creates && head.word().equals("INDEX")) {
+                script.note("the index " + Token.quoted(String.valueOf(head.table())) + " was left out: "
+                        + SqlErrors.message(e));
+            } else if ((creates || head.verb().equals("INSERT"))
+                    && SqlLexer.tokens(sql).stream().noneMatch(token -> token.isWord("SELECT"))) {
+                executeWithStandIns(sql);
+            } else {
+                throw e;
+            }
+        }
+    }
+
+    private void executeWithStandIns(String sql) throws SQLException {
+        long ignored = SqliteConnections.number(SqliteConnections.jdbc(connection), "PRAGMA ignore_check_constraints");
+        SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = 1");
+        try (StandIns standIns = new StandIns(connection, StandIns.Behavior.STORE)) {
+            standIns.run(() -> SqliteConnections.execute(connection, sql));
+        } finally {
+            SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = " + ignored);
         }
     }
 }

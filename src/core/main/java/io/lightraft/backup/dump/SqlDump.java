@@ -7,6 +7,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.apply.Rowids;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.StatementScanner;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.sqlite.SQLiteConnection;
 
 /**
  * Writes a database as SQL that nc and any sqlite3 can load. It says sqlite_master, the only name that old versions
@@ -68,7 +70,8 @@ final class SqlDump {
      * @throws ReplicaException.Rejected if one of the tables doesn't exist; nothing has been written then
      */
     static void write(Path copy, List<String> only, OutputStream out) throws IOException {
-        try (Connection connection = SqliteConnections.openCopy(copy)) {
+        try (SQLiteConnection connection = SqliteConnections.openCopy(copy)) {
+            new StandIns(connection, StandIns.Behavior.COPY).defineCollations();
             new SqlDump(connection, out).write(only);
         } catch (SQLException e) {
             throw new IOException("can't read " + copy + ": " + SqlErrors.message(e), e);
@@ -153,8 +156,8 @@ final class SqlDump {
                         + " VALUES(")
                 .getBytes(UTF_8);
         String literals = names.stream().map(SqlDump::asLiteral).collect(Collectors.joining(", "));
-        try (PreparedStatement select =
-                        connection.prepareStatement("SELECT " + literals + " FROM " + Token.quoted(table));
+        try (PreparedStatement select = connection.prepareStatement(
+                        "SELECT " + literals + " FROM " + Token.quoted(table) + " NOT INDEXED");
                 ResultSet rows = select.executeQuery()) {
             while (rows.next()) {
                 out.write(insert);
@@ -169,12 +172,14 @@ final class SqlDump {
 
     /** Whether inserting the table's rows in order would give them different rowids. */
     private boolean wouldRenumber(String table, String rowid) throws SQLException {
+        // A primary key is the rowid only if it has no index, which INTEGER PRIMARY KEY DESC has.
         boolean hasHiddenRowid = !column("""
-                SELECT 1 FROM pragma_table_list WHERE schema = 'main' AND name = ?1 AND NOT wr AND name NOT LIKE 'sqlite%'
-                AND (SELECT group_concat(upper(type)) FROM pragma_table_info(?1) WHERE pk) IS NOT 'INTEGER'""", table).isEmpty();
+                SELECT 1 FROM pragma_table_list(?1) WHERE schema = 'main' AND NOT wr AND name NOT GLOB 'sqlite_*'
+                  AND (NOT EXISTS(SELECT 1 FROM pragma_table_info(?1) WHERE pk)
+                    OR EXISTS(SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'))""", table).isEmpty();
         return hasHiddenRowid
                 && !column("SELECT 1 FROM (SELECT count(*) AS n, min(" + rowid + ") AS low, max(" + rowid
-                                + ") AS high FROM " + Token.quoted(table) + ") WHERE low < 1 OR high > n")
+                                + ") AS high FROM " + Token.quoted(table) + " NOT INDEXED) WHERE low < 1 OR high > n")
                         .isEmpty();
     }
 

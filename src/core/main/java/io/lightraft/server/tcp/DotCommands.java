@@ -1,5 +1,6 @@
 package io.lightraft.server.tcp;
 
+import io.lightraft.backup.dump.ShellCommand;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.DurationText;
 import io.lightraft.server.tcp.table.TableWriter;
@@ -8,7 +9,6 @@ import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.WriteOptions;
-import io.lightraft.sql.backup.ShellCommand;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.text.SqlHead;

@@ -6,6 +6,7 @@ import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
@@ -32,6 +33,10 @@ public final class DatabaseCopies {
 
     /** The start of SQLite's message about damaged pages. It comes before any messages about rows. */
     private static final String OF_PAGES = "*** in database";
+
+    private static final String DESCENDING_BY_MISSING_COLLATION = "SELECT s.name FROM sqlite_schema AS s,"
+            + " pragma_index_xinfo(s.name) AS x WHERE s.rootpage > 0 AND x.desc"
+            + " AND upper(x.coll) NOT IN ('BINARY', 'NOCASE', 'RTRIM')";
 
     private DatabaseCopies() {}
 
@@ -72,19 +77,35 @@ public final class DatabaseCopies {
      * @return the size of the original in bytes, including its free pages
      */
     public static long rewrite(Path file, Path target) throws IOException {
-        try (SQLiteConnection source = SqliteConnections.openReadOnly(file);
-                PreparedStatement vacuum = source.prepareStatement("VACUUM INTO ?")) {
+        try (SQLiteConnection source = SqliteConnections.openReadOnly(file)) {
             JdbcTemplate pragmas = SqliteConnections.jdbc(source);
             long pageBytes = SqliteConnections.number(pragmas, "PRAGMA page_size");
             long pages = SqliteConnections.number(pragmas, "PRAGMA page_count");
             long freePages = SqliteConnections.number(pragmas, "PRAGMA freelist_count");
             checkDiskSpace((pages - freePages) * pageBytes, Directories.of(target));
-            vacuum.setString(1, target.toString());
-            vacuum.execute();
+            checkIndexOrder(pragmas, file);
+            new StandIns(source, StandIns.Behavior.COPY).run(() -> {
+                try (PreparedStatement vacuum = source.prepareStatement("VACUUM INTO ?")) {
+                    delete(target); // left by the attempt before
+                    vacuum.setString(1, target.toString());
+                    vacuum.execute();
+                } catch (IOException e) {
+                    throw new SQLException(e);
+                }
+            });
             keepPlacesInSchema(source, target);
             return pages * pageBytes;
         } catch (SQLException e) {
             throw new IOException("can't rewrite " + file + ": " + SqlErrors.message(e), e);
+        }
+    }
+
+    /** Refuses to copy an index that a {@linkplain StandIns.Behavior#COPY placeholder collation} would reverse. */
+    private static void checkIndexOrder(JdbcTemplate source, Path file) throws IOException {
+        List<String> indexes = source.queryForList(DESCENDING_BY_MISSING_COLLATION, String.class);
+        if (!indexes.isEmpty()) {
+            throw new IOException("can't rewrite " + file + ": " + Token.quoted(indexes.get(0))
+                    + " is sorted DESC by a collation that no node has. Drop it, and retry");
         }
     }
 

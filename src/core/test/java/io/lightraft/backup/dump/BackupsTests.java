@@ -144,6 +144,17 @@ class BackupsTests {
         assertThat(dump(List.of("own"))).contains("INSERT INTO \"own\"(\"_rowid_\",\"rowid\") VALUES(7,1);");
     }
 
+    @Test
+    void theTextKeepsEveryHiddenRowid() throws Exception {
+        sql.run("CREATE TABLE sqlitefiles(id)");
+        sql.run("CREATE TABLE descending(id INTEGER PRIMARY KEY DESC)");
+        sql.run("CREATE TABLE pair(id INTEGER, b DEFAULT 0, PRIMARY KEY(id, b))");
+        for (String table : List.of("sqlitefiles", "descending", "pair")) {
+            sql.run("INSERT INTO " + table + "(rowid, id) VALUES(7, 1)");
+            assertThat(dump(List.of(table))).contains("(\"rowid\",\"id\"", "VALUES(7,1");
+        }
+    }
+
     private String dump(List<String> tables) throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try (Backup backup = backups.take(ReadOptions.DEFAULT, false)) {

@@ -1,4 +1,4 @@
-package io.lightraft.sql.backup;
+package io.lightraft.backup.dump;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

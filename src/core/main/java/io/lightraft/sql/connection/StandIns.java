@@ -1,0 +1,123 @@
+package io.lightraft.sql.connection;
+
+import io.lightraft.sql.command.SqlErrors;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.sqlite.Collation;
+import org.sqlite.Function;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * Placeholders for the functions and collations that a loaded schema names, and only its application had. With them
+ * SQLite can create, copy and check such a schema. Confined to the connection's user.
+ */
+public final class StandIns implements AutoCloseable {
+
+    private static final Pattern MISSING =
+            Pattern.compile("(?s)(?:unknown|no such) (?<what>function|collation sequence): (?<name>.*?)(\\(\\))?");
+
+    /** What the placeholders do when SQLite calls them. */
+    public enum Behavior {
+        /** Functions return NULL, and collations compare by character. The results must not be kept. */
+        GUESS,
+        /** Functions fail, and collations compare by character. */
+        STORE,
+        /** Functions fail, and collations put a new key after all others, so a copied index keeps its order. */
+        COPY
+    }
+
+    public interface Action {
+        void run() throws SQLException;
+    }
+
+    private final SQLiteConnection connection;
+    private final Behavior behavior;
+    private final List<String> functions = new ArrayList<>();
+    private final List<String> collations = new ArrayList<>();
+
+    public StandIns(SQLiteConnection connection, Behavior behavior) {
+        this.connection = connection;
+        this.behavior = behavior;
+    }
+
+    /** Whether a statement failed for lack of a function or collation. */
+    public static boolean isMissing(SQLException e) {
+        return SqlErrors.isPrimary(e, SqlErrors.ERROR)
+                && MISSING.matcher(SqlErrors.message(e)).matches();
+    }
+
+    /** Runs an action, and repeats it with one more placeholder for as long as it lacks one. */
+    public void run(Action action) throws SQLException {
+        while (true) {
+            try {
+                action.run();
+                return;
+            } catch (SQLException e) {
+                Matcher missing = MISSING.matcher(SqlErrors.message(e));
+                if (!isMissing(e) || !missing.matches() || !define(missing.group("what"), missing.group("name"))) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Defines all missing collations at once. Without them, SQLite finds no plan to read some tables. */
+    public void defineCollations() throws SQLException {
+        for (String name : SqliteConnections.jdbc(connection)
+                .queryForList(
+                        "SELECT name FROM pragma_collation_list, (SELECT count(*) FROM sqlite_schema)"
+                                + " WHERE upper(name) NOT IN ('BINARY', 'NOCASE', 'RTRIM')",
+                        String.class)) {
+            defineCollation(name);
+        }
+    }
+
+    private boolean define(String what, String name) throws SQLException {
+        return what.equals("function") ? defineFunction(name) : defineCollation(name);
+    }
+
+    private boolean defineFunction(String name) throws SQLException {
+        if (functions.contains(name)) {
+            return false;
+        }
+        Function placeholder = new Function() {
+            @Override
+            protected void xFunc() throws SQLException {
+                if (behavior == Behavior.GUESS) {
+                    result();
+                } else {
+                    error("no such function: " + name);
+                }
+            }
+        };
+        Function.create(connection, name, placeholder, -1, Function.FLAG_DETERMINISTIC);
+        return functions.add(name);
+    }
+
+    private boolean defineCollation(String name) throws SQLException {
+        if (collations.contains(name)) {
+            return false;
+        }
+        Collation.create(connection, name, new Collation() {
+            @Override
+            protected int xCompare(String stored, String added) {
+                return behavior == Behavior.COPY ? -1 : stored.compareTo(added);
+            }
+        });
+        return collations.add(name);
+    }
+
+    /** Removes the placeholders, so that later statements can't use them unnoticed. */
+    @Override
+    public void close() throws SQLException {
+        for (String name : functions) {
+            Function.destroy(connection, name);
+        }
+        for (String name : collations) {
+            Collation.destroy(connection, name);
+        }
+    }
+}
