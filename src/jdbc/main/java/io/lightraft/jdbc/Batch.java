@@ -1,12 +1,12 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.Sender.Risk;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
+import io.lightraft.jdbc.resend.Risk;
 import java.io.IOException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;

@@ -1,6 +1,5 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.Sender.Risk;
 import io.lightraft.jdbc.Transaction.State;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
@@ -9,6 +8,7 @@ import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
+import io.lightraft.jdbc.resend.Risk;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -314,7 +314,7 @@ final class DriverSession {
         try {
             beforeStatement(SqlKind.READ);
             Call call = call(0);
-            sender.connect(risk(sql, SqlKind.READ), call);
+            sender.connect(transaction.isOpen(), call);
             return sender.stream().describe(LockingClause.removeFrom(sql), call);
         } catch (IOException e) {
             throw Errors.notDone(e);

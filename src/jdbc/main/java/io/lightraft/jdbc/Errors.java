@@ -139,9 +139,7 @@ final class Errors {
 
     /** Returns the exception for a write whose answer was lost, so that its outcome is unknown. */
     static SQLException unanswered(IOException e) {
-        return unknown(
-                "Outcome unknown: " + e.getMessage() + ". It may or may not have been done; look before you repeat it.",
-                e);
+        return unknown("Outcome unknown: " + e.getMessage() + ". Check whether it was applied before retrying.", e);
     }
 
     /** Returns the exception for a transaction that can't continue. */

@@ -1,8 +1,8 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.Sender.Risk;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
+import io.lightraft.jdbc.resend.Risk;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Queue;

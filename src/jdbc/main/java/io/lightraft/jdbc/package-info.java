@@ -8,7 +8,7 @@
  *     {@code value} package has converted to SQLite's types.
  * <li>{@code DriverSession} puts BEGIN before the first statement of a transaction. It refuses statements that would
  *     run outside the transaction that the program believes is open.
- * <li>{@code Sender} sends the statement to a node, and decides what may be sent again.
+ * <li>{@code Sender} sends the statement to a node, and again if the {@code resend} package allows it.
  * <li>The {@code hrana} package writes it to a socket, and reads the answer as it arrives.
  * <li>{@code IncomingRows} reads the rows, and then the state of the transaction. {@code LightraftResultSet} hands the
  *     rows to the program.

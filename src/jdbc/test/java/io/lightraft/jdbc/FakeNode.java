@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,6 +36,9 @@ final class FakeNode implements AutoCloseable {
 
     /** How many of the next requests get only half an answer. */
     final AtomicInteger halfAnswers = new AtomicInteger();
+
+    /** For each of the next complete answers, the error code of its second step. */
+    final Queue<String> errors = new ConcurrentLinkedQueue<>();
 
     /** Where half an answer ends: after the beginning of its second step. */
     volatile int half = ANSWER.length() / 2;
@@ -90,6 +95,11 @@ final class FakeNode implements AutoCloseable {
             halfAnswers.decrementAndGet();
         }
         String answer = body.isEmpty() ? "ok" : ANSWER;
+        if (!body.isEmpty() && !cut && !errors.isEmpty()) {
+            answer = ANSWER.substring(0, ANSWER.lastIndexOf("{\"type\":\"step_begin"))
+                    + "{\"type\":\"step_error\",\"step\":1,\"error\":{\"message\":\"no\",\"code\":\"%s\"}}\n"
+                            .formatted(errors.remove());
+        }
         out.write(("HTTP/1.1 200\r\nContent-Length: " + answer.length() + "\r\n\r\n"
                         + (cut ? answer.substring(0, half) : answer))
                 .getBytes(ISO_8859_1));

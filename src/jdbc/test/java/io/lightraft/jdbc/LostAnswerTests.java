@@ -9,6 +9,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,29 @@ class LostAnswerTests {
         node.halfAnswers.set(2);
         assertThat(statement.executeUpdate("INSERT INTO t VALUES(1)")).isOne();
         assertThat(node.requests).hasSize(3);
+    }
+
+    private void loseAnswerToBatch(String... thenErrors) throws SQLException {
+        connection.close();
+        connect("?once=true");
+        node.halfAnswers.set(1);
+        node.errors.addAll(List.of(thenErrors));
+        statement.addBatch("INSERT INTO t VALUES(1)");
+    }
+
+    @Test
+    void aKeyedBatchIsResentUntilItsResultIsKnown() throws Exception {
+        loseAnswerToBatch("SQLITE_BUSY", "NO_LEADER");
+
+        assertThat(statement.executeBatch()).containsExactly(1);
+        assertThat(node.requests).hasSize(4);
+    }
+
+    @Test
+    void aFailedResendDoesNotClaimThatNothingWasDone() throws Exception {
+        loseAnswerToBatch("SQLITE_INTERRUPT");
+
+        assertThatThrownBy(statement::executeBatch).satisfies(e -> hasState(e, "08007"));
     }
 
     @Test

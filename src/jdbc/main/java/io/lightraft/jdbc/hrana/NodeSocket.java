@@ -22,8 +22,9 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP/1.1 on one socket. Written by hand because the driver must know whether a request was sent. The JDK's client
- * silently resends a POST when the node hangs up, which would run an INSERT twice.
+ * HTTP/1.1 on one socket. Written by hand because neither of the JDK's clients fits. {@code HttpURLConnection} silently
+ * resends a POST when the node hangs up, which would run an INSERT twice. {@code java.net.http} doesn't, but took ten
+ * times as long per call, and starts five threads.
  */
 final class NodeSocket implements Closeable {
 

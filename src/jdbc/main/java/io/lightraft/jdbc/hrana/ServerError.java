@@ -39,11 +39,6 @@ public record ServerError(
         return is(NO_LEADER) || is(NODE_STOPPED);
     }
 
-    /** Whether this error leaves the outcome of a COMMIT unknown. */
-    public boolean leavesOutcomeUnknown() {
-        return isNodeUnavailable() || is(UNKNOWN) || is(STREAM_EXPIRED);
-    }
-
     public boolean is(String someCode) {
         return code.equals(someCode);
     }

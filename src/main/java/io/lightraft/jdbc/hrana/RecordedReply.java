@@ -1,0 +1,87 @@
+package io.lightraft.jdbc.hrana;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/** A reply that was read to its end in advance, so that its first error is known whichever step has it. */
+public final class RecordedReply extends ReplyReader {
+
+    private record Recorded(
+            int step,
+            List<Column> columns,
+            @Nullable ServerError errorAtStart,
+            Iterator<@Nullable Object[]> rows,
+            @Nullable ServerError error,
+            long changedRows,
+            @Nullable Long insertedRowid) {}
+
+    private final Queue<Recorded> steps = new ArrayDeque<>();
+    private @Nullable Recorded current;
+    private @Nullable ServerError firstError;
+
+    /** Reads a reply that is positioned before its first step. */
+    public RecordedReply(ReplyReader reply, HranaStream stream, Call call) throws IOException {
+        super(stream, call);
+        while (reply.nextStep()) {
+            ServerError errorAtStart = reply.error;
+            Queue<@Nullable Object[]> rows = new ArrayDeque<>();
+            for (@Nullable Object[] row = reply.nextRow(); row != null; row = reply.nextRow()) {
+                rows.add(row);
+            }
+            steps.add(new Recorded(
+                    reply.step,
+                    reply.columns,
+                    errorAtStart,
+                    rows.iterator(),
+                    reply.error,
+                    reply.changedRows,
+                    reply.insertedRowid));
+            firstError = firstError == null ? reply.error : firstError;
+        }
+    }
+
+    public @Nullable ServerError firstError() {
+        return firstError;
+    }
+
+    @Override
+    Part readPart() {
+        Recorded next = steps.poll();
+        if (next == null) {
+            return Part.END_OF_REPLY;
+        }
+        current = next;
+        step = next.step;
+        columns = next.columns;
+        error = next.errorAtStart;
+        return error == null ? Part.BEGIN : Part.FAILURE;
+    }
+
+    @Override
+    @Nullable
+    Object @Nullable [] readRow() {
+        Recorded now = Objects.requireNonNull(current);
+        if (now.rows.hasNext()) {
+            return now.rows.next();
+        }
+        error = now.error;
+        changedRows = now.changedRows;
+        insertedRowid = now.insertedRowid;
+        return null;
+    }
+
+    @Override
+    IOException failure(IOException e) {
+        return e;
+    }
+
+    @Override
+    public void deadline(Deadline deadline) {
+        // Nothing is left to wait for.
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.lightraft.jdbc.resend;
+
+import org.jspecify.annotations.NullMarked;
