@@ -1,6 +1,6 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.metadata.SqlScanner;
+import io.lightraft.jdbc.text.SqlScanner;
 
 /** The word after BEGIN, which decides when a transaction takes the write lock. */
 enum BeginMode {

@@ -1,6 +1,6 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.metadata.SqlScanner;
+import io.lightraft.jdbc.text.SqlScanner;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import io.lightraft.jdbc.base.PlainStatement;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
-import io.lightraft.jdbc.metadata.SqlScanner;
+import io.lightraft.jdbc.text.SqlScanner;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

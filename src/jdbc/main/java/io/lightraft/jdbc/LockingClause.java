@@ -1,6 +1,6 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.metadata.SqlScanner;
+import io.lightraft.jdbc.text.SqlScanner;
 import java.util.regex.Pattern;
 
 /** Finds {@code FOR UPDATE} and its variants at the end of a query. */

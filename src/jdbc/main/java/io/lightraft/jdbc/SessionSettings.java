@@ -2,7 +2,7 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
-import io.lightraft.jdbc.metadata.SqlScanner;
+import io.lightraft.jdbc.text.SqlScanner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.metadata.SqlScanner;
+import io.lightraft.jdbc.text.SqlScanner;
 
 /** The kind of a statement, judged by its first word. Anything that is not certainly a read counts as a write. */
 enum SqlKind {

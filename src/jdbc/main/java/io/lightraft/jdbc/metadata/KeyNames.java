@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.metadata;
 
+import io.lightraft.jdbc.text.SqlScanner;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

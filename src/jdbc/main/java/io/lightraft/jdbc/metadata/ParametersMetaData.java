@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.metadata;
 
 import io.lightraft.jdbc.base.Wrappers;
+import io.lightraft.jdbc.text.SqlScanner;
 import java.sql.ParameterMetaData;
 import java.sql.SQLException;
 import java.sql.Types;

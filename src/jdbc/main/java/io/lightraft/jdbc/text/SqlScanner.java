@@ -1,4 +1,4 @@
-package io.lightraft.jdbc.metadata;
+package io.lightraft.jdbc.text;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class SqlScanner {
     }
 
     /** Whether the next tokens are these words. Does not move. */
-    boolean isFollowedBy(String... words) {
+    public boolean isFollowedBy(String... words) {
         SqlScanner ahead = new SqlScanner(sql);
         ahead.end = end;
         for (String word : words) {
