@@ -96,6 +96,12 @@ class MetaDataTests {
                         "getDriverMinorVersion",
                         "getURL",
                         "usesLocalFiles",
+                        "getNumericFunctions",
+                        "getStringFunctions",
+                        "getSystemFunctions",
+                        "getTimeDateFunctions",
+                        "supportsLikeEscapeClause",
+                        "supportsResultSetType 1004",
                         "supportsSelectForUpdate",
                         // xerial's driver says that NULL is sorted high, and also first in either direction. Both are
                         // wrong.

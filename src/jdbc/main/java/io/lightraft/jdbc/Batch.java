@@ -1,7 +1,6 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Call;
-import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a JDBC batch. Outside a transaction, a batch of writes is applied completely or not at all. A very large batch
@@ -180,19 +178,5 @@ final class Batch {
         SQLException lost = Errors.lost(String.valueOf(e.getMessage()), e);
         session.endTransactionIfStreamBroke(Risk.IN_TRANSACTION, lost);
         return lost;
-    }
-
-    /** Joins the rows that the statements returned into one result. */
-    static Rows rows(List<Outcome> outcomes) throws SQLException {
-        List<Column> columns = List.of();
-        List<@Nullable Object[]> all = new ArrayList<>();
-        for (Outcome outcome : outcomes) {
-            Rows rows = outcome.rows();
-            if (rows != null) {
-                columns = rows.columns();
-                all.addAll(rows.drain());
-            }
-        }
-        return new Rows(columns, all);
     }
 }

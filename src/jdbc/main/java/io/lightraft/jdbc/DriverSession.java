@@ -8,14 +8,13 @@ import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
+import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.resend.Risk;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -35,13 +34,13 @@ final class DriverSession {
 
     private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
     private static final int RELEASE_TIMEOUT_SECONDS = 30;
-    private static final int MAX_ORIGINS = 100;
 
     /** Held while a request is sent or rows are read. Nothing else blocks. */
     final ReentrantLock lock = new ReentrantLock();
 
     final Sender sender;
     final Transaction transaction;
+    final TableKeys tableKeys;
     private final DeadlockResolver deadlocks;
     private final TransactionStarter starter;
     private final DeferredCommit deferredCommit;
@@ -49,13 +48,6 @@ final class DriverSession {
     private boolean readOnly;
     private int timeoutMillis;
     private volatile boolean closed;
-
-    private final Map<String, List<Column>> origins = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, List<Column>> eldest) {
-            return size() > MAX_ORIGINS;
-        }
-    };
 
     /** The result whose rows are still arriving on the current stream, or null. */
     private @Nullable Rows unread;
@@ -65,7 +57,8 @@ final class DriverSession {
 
     DriverSession(ConnectionUrl url) {
         sender = new Sender(url);
-        transaction = new Transaction();
+        tableKeys = new TableKeys(url.cluster().hosts());
+        transaction = new Transaction(tableKeys::transactionEnded);
         deferredCommit = new DeferredCommit(lock, sender);
         deadlocks = DeadlockResolver.of(url.cluster().hosts());
         starter = new TransactionStarter(url, deadlocks, sender, transaction);
@@ -97,7 +90,10 @@ final class DriverSession {
 
     /** Finds a node that knows a leader and accepts this user's login. */
     void check(Call call) throws SQLException {
-        lock.lock();
+        if (!lock.tryLock()) { // another thread's statement may take any time
+            sender.checkOnNewStream(call);
+            return;
+        }
         try {
             sender.willRun(call);
             if (!isReading()) { // otherwise a node is answering right now
@@ -187,9 +183,9 @@ final class DriverSession {
     }
 
     /** Runs one of the driver's own queries, without beginning a transaction. */
-    Rows query(BoundStatement query) throws SQLException {
-        Rows rows = execute(query, SqlKind.of(query.sql()), Rows.ALL, call(0), false)
-                .rows();
+    Rows query(BoundStatement query, Call call) throws SQLException {
+        Rows rows =
+                execute(query, SqlKind.of(query.sql()), Rows.ALL, call, false).rows();
         return rows == null ? new Rows(List.of(), List.of()) : rows;
     }
 
@@ -318,25 +314,6 @@ final class DriverSession {
             return sender.stream().describe(LockingClause.removeFrom(sql), call);
         } catch (IOException e) {
             throw Errors.notDone(e);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /**
-     * Like {@link #describe}, but cached, since some programs ask after every query. Returns an empty list on failure.
-     */
-    List<Column> origin(String sql) {
-        lock.lock();
-        try {
-            List<Column> known = origins.get(sql);
-            if (known == null) {
-                known = describe(sql);
-                origins.put(sql, known);
-            }
-            return known;
-        } catch (SQLException e) {
-            return List.of();
         } finally {
             lock.unlock();
         }

@@ -5,8 +5,10 @@ import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.keys.TableKey;
 import io.lightraft.jdbc.metadata.Schema;
 import io.lightraft.jdbc.metadata.SchemaMetaData;
+import io.lightraft.jdbc.text.Escapes;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.TimeZoneSource;
 import java.sql.ClientInfoStatus;
@@ -32,6 +34,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     private final DriverSession session;
     private final DateTimes moments;
     final SequenceTables sequences;
+    final ColumnOrigins origins;
     private int isolation = TRANSACTION_SERIALIZABLE;
     private int savepoints;
 
@@ -39,6 +42,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         this.url = url;
         this.session = new DriverSession(url);
         this.sequences = SequenceTables.of(url.cluster().hosts());
+        this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)));
         this.moments = new DateTimes(url.zone(), url.writesMillis());
     }
 
@@ -61,6 +65,19 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         return moments;
     }
 
+    TableKey keyOf(String table, Call call) throws SQLException {
+        return session.tableKeys.get(
+                table,
+                (sql, name) -> session.query(new BoundStatement(sql, List.of(name)), call)
+                        .drain());
+    }
+
+    @Override
+    public String nativeSQL(String sql) throws SQLException {
+        checkOpen();
+        return Escapes.translate(sql, moments);
+    }
+
     @Override
     public ZoneId zone() {
         return moments.zone();
@@ -75,13 +92,13 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public Statement createStatement() throws SQLException {
         checkOpen();
-        return new LightraftStatement(this);
+        return new LightraftStatement(this, false);
     }
 
     @Override
     public Statement createStatement(int type, int concurrency) throws SQLException {
-        checkResult(concurrency);
-        return createStatement();
+        checkOpen();
+        return new LightraftStatement(this, scrolls(type, concurrency));
     }
 
     @Override
@@ -89,16 +106,16 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         return createStatement(type, concurrency);
     }
 
-    /** Refuses updatable result sets. A scrollable one is downgraded to forward-only, as JDBC allows. */
-    private static void checkResult(int concurrency) throws SQLException {
+    /** Refuses updatable result sets. A sensitive one is downgraded to insensitive, as JDBC allows. */
+    private static boolean scrolls(int type, int concurrency) throws SQLException {
         if (concurrency != ResultSet.CONCUR_READ_ONLY) {
             throw Unsupported.because("Results can only be read. Ask for CONCUR_READ_ONLY, and send an UPDATE.");
         }
+        return type == ResultSet.TYPE_SCROLL_INSENSITIVE || type == ResultSet.TYPE_SCROLL_SENSITIVE;
     }
 
     private PreparedStatement prepare(String sql, GeneratedKeys keys) throws SQLException {
-        checkOpen();
-        return new LightraftPreparedStatement(this, sql, keys);
+        return new LightraftPreparedStatement(this, nativeSQL(sql), keys, false);
     }
 
     @Override
@@ -108,8 +125,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     @Override
     public PreparedStatement prepareStatement(String sql, int type, int concurrency) throws SQLException {
-        checkResult(concurrency);
-        return prepare(sql, GeneratedKeys.NONE);
+        return new LightraftPreparedStatement(this, nativeSQL(sql), GeneratedKeys.NONE, scrolls(type, concurrency));
     }
 
     @Override
@@ -196,6 +212,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public void rollback(Savepoint savepoint) throws SQLException {
         run("ROLLBACK TO " + sql(savepoint));
+        session.tableKeys.partlyRolledBack();
     }
 
     @Override
@@ -289,12 +306,13 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     @Override
     public List<@Nullable Object[]> query(String sql, @Nullable Object... values) throws SQLException {
-        return session.query(new BoundStatement(sql, Arrays.asList(values))).drain();
+        return session.query(new BoundStatement(sql, Arrays.asList(values)), session.call(0))
+                .drain();
     }
 
     @Override
     public ResultSet result(List<Column> columns, List<@Nullable Object[]> rows) {
-        return new LightraftResultSet(null, new Rows(columns, rows), List::of, moments, 0, () -> {});
+        return new LightraftResultSet(null, new Rows(columns, rows), moments);
     }
 
     @Override

@@ -4,16 +4,22 @@ import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ParametersMetaData;
+import io.lightraft.jdbc.text.Comparisons;
+import io.lightraft.jdbc.text.Comparisons.Kind;
+import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.Parameters;
+import io.lightraft.jdbc.value.TargetTypes;
 import io.lightraft.jdbc.value.Values;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.net.URL;
 import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Date;
+import java.sql.JDBCType;
 import java.sql.NClob;
 import java.sql.ParameterMetaData;
 import java.sql.PreparedStatement;
@@ -22,41 +28,56 @@ import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.RowId;
 import java.sql.SQLException;
+import java.sql.SQLType;
 import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.Arrays;
 import java.util.Calendar;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A prepared statement. Its SQL and parameters are sent together each time; the node caches what it has prepared. */
 final class LightraftPreparedStatement extends LightraftStatement implements PreparedStatement {
 
     private static final Object UNSET = new Object();
+    private static final int MAX_REWRITTEN = 64;
 
     private final String sql;
     private final GeneratedKeys keys;
     private final ParametersMetaData parameters;
     private final @Nullable Object[] values;
+    private final Kind[] kinds;
 
-    LightraftPreparedStatement(LightraftConnection connection, String sql, GeneratedKeys keys) {
-        super(connection);
+    /** The SQL with its comparisons rewritten, by the kinds of the parameters. */
+    private final Map<List<Kind>, String> rewritten = new HashMap<>();
+
+    LightraftPreparedStatement(LightraftConnection connection, String sql, GeneratedKeys keys, boolean scrolls) {
+        super(connection, scrolls);
         this.sql = sql;
         this.keys = keys;
         this.parameters = new ParametersMetaData(sql);
         this.values = new Object[parameters.getParameterCount()];
+        this.kinds = new Kind[values.length];
         Arrays.fill(values, UNSET);
     }
 
     private BoundStatement bound() throws SQLException {
         checkOpen();
+        boolean plain = true;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == UNSET) {
                 throw new SQLException("Parameter " + (i + 1) + " is not set.", "07001");
             }
+            plain &= kinds[i] == Kind.PLAIN;
         }
-        return new BoundStatement(sql, Arrays.asList(values.clone()));
+        if (rewritten.size() > MAX_REWRITTEN) {
+            rewritten.clear();
+        }
+        String text = plain ? sql : rewritten.computeIfAbsent(List.of(kinds), all -> Comparisons.rewrite(sql, all));
+        return new BoundStatement(text, Arrays.asList(values.clone()));
     }
 
     @Override
@@ -81,8 +102,12 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     @Override
     public void addBatch() throws SQLException {
-        wantKeys(keys);
         batch.add(bound());
+    }
+
+    @Override
+    public long[] executeLargeBatch() throws SQLException {
+        return runBatch(keys);
     }
 
     @Override
@@ -110,7 +135,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         List<Column> columns = connection.session().describe(sql);
         return columns.isEmpty()
                 ? null
-                : new ColumnsMetaData(columns, () -> columns, column -> null, connection.moments());
+                : new ColumnsMetaData(columns, connection.origins.of(sql), column -> null, connection.moments());
     }
 
     private void set(int parameter, @Nullable Object value) throws SQLException {
@@ -120,7 +145,15 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
     private void set(int parameter, @Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         checkOpen();
         parameters.isNullable(parameter); // throws if there is no such parameter
-        values[parameter - 1] = Parameters.toSqlite(value, connection.moments(), calendar);
+        Object sent = Parameters.toSqlite(value, connection.moments(), calendar);
+        values[parameter - 1] = sent;
+        if (value instanceof BigDecimal || value instanceof BigInteger) {
+            kinds[parameter - 1] = Kind.DECIMAL;
+        } else if (DateTimes.isDateOrTime(value) && sent instanceof String text && text.endsWith(".000")) {
+            kinds[parameter - 1] = Kind.WHOLE_SECOND;
+        } else {
+            kinds[parameter - 1] = Kind.PLAIN;
+        }
     }
 
     @Override
@@ -140,12 +173,25 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     @Override
     public void setObject(int parameter, @Nullable Object value, int type) throws SQLException {
-        set(parameter, Parameters.toSqlite(value, type, connection.moments()));
+        set(parameter, TargetTypes.convert(value, type));
     }
 
     /** Sets a parameter and ignores the scale: the number is sent with all its digits. */
     @Override
     public void setObject(int parameter, @Nullable Object value, int type, int scale) throws SQLException {
+        setObject(parameter, value, type);
+    }
+
+    @Override
+    public void setObject(int parameter, @Nullable Object value, SQLType type) throws SQLException {
+        if (!(type instanceof JDBCType standard)) {
+            throw Unsupported.because("The SQL type " + type + " is not supported. Use a java.sql.JDBCType.");
+        }
+        setObject(parameter, value, standard.getVendorTypeNumber());
+    }
+
+    @Override
+    public void setObject(int parameter, @Nullable Object value, SQLType type, int scale) throws SQLException {
         setObject(parameter, value, type);
     }
 

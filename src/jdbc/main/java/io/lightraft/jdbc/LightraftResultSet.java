@@ -1,10 +1,11 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.base.ResultSetByLabel;
+import io.lightraft.jdbc.base.NavigableResultSet;
 import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.base.Wrappers;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
+import io.lightraft.jdbc.value.CommonType;
 import io.lightraft.jdbc.value.Conversions;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -31,6 +32,7 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.HashMap;
 import java.util.List;
@@ -38,26 +40,27 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A forward-only result set. The rows of a large result arrive while the program reads them. */
-final class LightraftResultSet extends ResultSetByLabel {
+/** A result set. The rows of a large result arrive while the program reads them. */
+final class LightraftResultSet extends NavigableResultSet {
 
     private final @Nullable Statement statement;
     private final Rows rows;
     private final ColumnsMetaData.Origin origin;
     private final DateTimes moments;
-    private final long maxRows;
     private final Runnable whenClosed;
     private @Nullable Map<String, Integer> labels;
-    private @Nullable Object @Nullable [] row;
-    private long read;
-    private boolean afterLast;
+    private final Map<Integer, @Nullable Object> samples = new HashMap<>();
     private boolean wasNull;
     private boolean closed;
 
+    /** Creates a result set that the driver has made itself. One with metadata has no statement. */
+    LightraftResultSet(@Nullable Statement statement, Rows rows, DateTimes moments) {
+        this(statement, rows, ColumnsMetaData.Origin.UNKNOWN, moments, 0, false, () -> {});
+    }
+
     /**
-     * Creates a result set.
+     * Creates the result set of a query.
      *
-     * @param statement the statement that produced it, or null for metadata that the driver produces itself
      * @param origin finds the tables that the columns come from
      * @param maxRows the most rows to return, or 0 for all
      */
@@ -67,39 +70,43 @@ final class LightraftResultSet extends ResultSetByLabel {
             ColumnsMetaData.Origin origin,
             DateTimes moments,
             long maxRows,
+            boolean scrolls,
             Runnable whenClosed) {
+        super(scrolls, maxRows);
         this.statement = statement;
         this.rows = rows;
         this.origin = origin;
         this.moments = moments;
-        this.maxRows = maxRows;
         this.whenClosed = whenClosed;
     }
 
-    private void checkOpen() throws SQLException {
+    @Override
+    protected void checkOpen() throws SQLException {
         if (closed) {
             throw Errors.closed("The result set");
         }
     }
 
     @Override
-    public boolean next() throws SQLException {
-        checkOpen();
-        row = maxRows > 0 && read == maxRows ? null : rows.next();
-        if (row == null) {
-            afterLast = read > 0;
-            rows.close();
-            return false;
-        }
-        read++;
-        return true;
+    protected @Nullable Object @Nullable [] fetchRow() throws SQLException {
+        return rows.next();
+    }
+
+    @Override
+    protected boolean canFetchRow() throws SQLException {
+        return rows.peek() != null;
+    }
+
+    @Override
+    protected void endOfRows() throws SQLException {
+        rows.close();
     }
 
     @Override
     public void close() throws SQLException {
         if (!closed) {
             closed = true;
-            row = null;
+            keptRows().clear();
             try {
                 rows.close();
             } finally {
@@ -133,13 +140,8 @@ final class LightraftResultSet extends ResultSetByLabel {
     }
 
     private @Nullable Object value(int column) throws SQLException {
-        checkOpen();
-        @Nullable Object @Nullable [] current = row;
-        if (current == null) {
-            throw new SQLException(
-                    afterLast || read > 0 ? "There is no further row." : "There is no row yet: call next() first.",
-                    "24000");
-        } else if (column < 1 || column > current.length) {
+        @Nullable Object[] current = row();
+        if (column < 1 || column > current.length) {
             throw new SQLException("There is no column " + column + ", only 1 to " + current.length + ".", "07009");
         }
         Object value = current[column - 1];
@@ -201,7 +203,11 @@ final class LightraftResultSet extends ResultSetByLabel {
     @Override
     public @Nullable BigDecimal getBigDecimal(int column) throws SQLException {
         Object value = value(column);
-        return value == null ? null : Values.decimal(value);
+        return value == null ? null : declaredType(column).decimal(value);
+    }
+
+    private DeclaredType declaredType(int column) {
+        return DeclaredType.of(rows.columns().get(column - 1).declaredType());
     }
 
     @Deprecated
@@ -307,7 +313,7 @@ final class LightraftResultSet extends ResultSetByLabel {
     @Override
     public @Nullable Object getObject(int column) throws SQLException {
         Object value = value(column);
-        return Conversions.byType(DeclaredType.of(rows.columns().get(column - 1).declaredType()), value, moments);
+        return Conversions.byType(declaredType(column), value, moments);
     }
 
     @Override
@@ -325,6 +331,8 @@ final class LightraftResultSet extends ResultSetByLabel {
                     "A value can't be read as " + (type == null ? "null" : type.getName())
                             + ". Read it as a String, and convert that.",
                     "22018");
+        } else if (type == BigDecimal.class) {
+            return type.cast(getBigDecimal(column));
         }
         return type.cast(type == Object.class ? getObject(column) : Conversions.to(type, value(column), moments));
     }
@@ -332,50 +340,32 @@ final class LightraftResultSet extends ResultSetByLabel {
     @Override
     public ResultSetMetaData getMetaData() throws SQLException {
         checkOpen();
-        return new ColumnsMetaData(
-                rows.columns(),
-                origin,
-                column -> {
-                    @Nullable Object @Nullable [] sample = row != null || read > 0 || closed ? row : rows.peek();
-                    return sample == null ? null : sample[column - 1];
-                },
-                moments);
+        return new ColumnsMetaData(rows.columns(), origin, this::sample, moments);
+    }
+
+    private @Nullable Object sample(int column) {
+        if (!samples.containsKey(column)) {
+            Object sample = sampleInMemory(column);
+            if (sample == null && declaredType(column).name().isEmpty()) {
+                rows.readAhead();
+                sample = sampleInMemory(column);
+            }
+            samples.put(column, sample);
+        }
+        return samples.get(column);
+    }
+
+    private @Nullable Object sampleInMemory(int column) {
+        List<@Nullable Object[]> known = new ArrayList<>(keptRows());
+        known.addAll(rows.buffered());
+        boolean typed = !declaredType(column).name().isEmpty();
+        return CommonType.sample(known, column - 1, typed || rows.areComplete());
     }
 
     @Override
     public @Nullable Statement getStatement() throws SQLException {
         checkOpen();
         return statement;
-    }
-
-    @Override
-    public boolean isBeforeFirst() throws SQLException {
-        checkOpen();
-        return read == 0 && !afterLast && rows.peek() != null;
-    }
-
-    @Override
-    public boolean isAfterLast() throws SQLException {
-        checkOpen();
-        return afterLast;
-    }
-
-    @Override
-    public boolean isFirst() throws SQLException {
-        checkOpen();
-        return read == 1 && row != null;
-    }
-
-    @Override
-    public boolean isLast() throws SQLException {
-        checkOpen();
-        return row != null && (read == maxRows || rows.peek() == null);
-    }
-
-    @Override
-    public int getRow() throws SQLException {
-        checkOpen();
-        return row == null ? 0 : (int) read;
     }
 
     @Override

@@ -1,19 +1,23 @@
 package io.lightraft.jdbc;
 
+import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.base.PlainStatement;
 import io.lightraft.jdbc.hrana.Call;
-import io.lightraft.jdbc.hrana.Column;
-import io.lightraft.jdbc.metadata.ColumnsMetaData;
+import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
+import io.lightraft.jdbc.text.IdentityColumns;
 import io.lightraft.jdbc.text.SqlScanner;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A JDBC statement: runs SQL, and keeps the result of the last run. */
@@ -25,10 +29,10 @@ class LightraftStatement extends PlainStatement {
      */
     private static final int USUAL_ROWS = 1_000;
 
-    private static final List<Column> ROWID = List.of(new Column("last_insert_rowid()", "INTEGER"));
-
     final LightraftConnection connection;
     final List<BoundStatement> batch = new ArrayList<>();
+    private final boolean scrolls;
+    private boolean escapes = true;
     private volatile @Nullable Call running;
     private @Nullable ResultSet result;
     private long updateCount = -1;
@@ -38,14 +42,18 @@ class LightraftStatement extends PlainStatement {
     private final Deque<Outcome> more = new ArrayDeque<>();
 
     private GeneratedKeys keysWanted = GeneratedKeys.NONE;
-    private @Nullable Rows keys;
+
+    /** The statements of the last run, until the program has taken their generated keys. */
+    private List<Executed> executed = List.of();
+
     private long maxRows;
     private int fetchSize;
     private int timeoutSeconds;
     private boolean closesOnCompletion;
     private boolean closed;
 
-    LightraftStatement(LightraftConnection connection) {
+    LightraftStatement(LightraftConnection connection, boolean scrolls) {
+        this.scrolls = scrolls;
         this.connection = connection;
     }
 
@@ -64,8 +72,7 @@ class LightraftStatement extends PlainStatement {
         forget();
         more.clear();
         keysWanted = wanted;
-        List<String> statements =
-                statement.values().isEmpty() ? SqlScanner.statements(statement.sql()) : List.of(statement.sql());
+        List<String> statements = split(statement);
         if (statements.isEmpty()) {
             updateCount = 0; // there are only comments
             changedRows = 0;
@@ -74,52 +81,70 @@ class LightraftStatement extends PlainStatement {
         Call call = connection.session().call(timeoutSeconds);
         running = call;
         try {
-            if (statements.size() > 1) {
-                List<Outcome> all = new MultiStatement(connection.session(), statements, call).run();
-                changedRows = all.stream().mapToLong(Outcome::changedRows).sum();
-                keys = rowids(all);
-                more.addAll(all);
-                return nextResult();
-            }
-            BoundStatement withKeys = wanted.addTo(statement);
-            Outcome outcome;
-            try {
-                outcome = execute(withKeys, call);
-            } catch (SQLSyntaxErrorException e) {
-                if (wanted.areColumns() || withKeys == statement || e.getErrorCode() != Errors.ERROR) {
-                    throw e;
-                }
-                withKeys = statement; // views, virtual tables and WITHOUT ROWID tables have no rowid to return
-                outcome = execute(statement, call);
-            }
-            Rows rows = outcome.rows();
-            changedRows = outcome.changedRows();
-            keys = rows == null || withKeys == statement ? rowids(List.of(outcome)) : rows;
-            if (rows == null || withKeys != statement) {
-                updateCount = changedRows;
-                return false;
-            }
-            result = result(rows, () -> connection.session().origin(statement.sql()));
-            return true;
+            return statements.size() > 1 ? runSeveral(statements, call) : runOne(statement, call);
         } finally {
             running = null;
+            noteSchemaChanges(statements);
         }
     }
 
-    private Outcome execute(BoundStatement statement, Call call) throws SQLException {
-        connection.sequences.lockFor(statement.sql(), connection.session(), call);
-        return connection.session().execute(statement, fetchSize > 0 ? fetchSize : USUAL_ROWS, call);
+    private static List<String> split(BoundStatement statement) {
+        return statement.values().isEmpty() ? SqlScanner.statements(statement.sql()) : List.of(statement.sql());
     }
 
-    private ResultSet result(Rows rows, ColumnsMetaData.Origin origin) {
-        return new LightraftResultSet(this, rows, origin, connection.moments(), maxRows, this::resultClosed);
+    private boolean runOne(BoundStatement statement, Call call) throws SQLException {
+        String sql = IdentityColumns.translate(statement.sql());
+        String withKeys = keysWanted.addTo(sql, table -> connection.keyOf(table, call));
+        boolean returnsKeys = !withKeys.equals(sql);
+        DriverSession session = connection.session();
+        connection.sequences.lockFor(sql, session, call);
+        Outcome outcome = session.execute(
+                new BoundStatement(withKeys, statement.values()), fetchSize > 0 ? fetchSize : USUAL_ROWS, call);
+        executed = List.of(new Executed(sql, returnsKeys, outcome));
+        changedRows = outcome.changedRows();
+        Rows rows = outcome.rows();
+        if (rows == null || returnsKeys) {
+            updateCount = changedRows;
+            return false;
+        }
+        result = result(rows, connection.origins.of(sql));
+        return true;
+    }
+
+    private boolean runSeveral(List<String> given, Call call) throws SQLException {
+        List<String> statements = new ArrayList<>();
+        for (String statement : given) {
+            statements.add(IdentityColumns.translate(statement));
+        }
+        List<Outcome> all = new MultiStatement(connection.session(), statements, call).run();
+        changedRows = all.stream().mapToLong(Outcome::changedRows).sum();
+        executed = IntStream.range(0, all.size())
+                .mapToObj(i -> new Executed(statements.get(i), false, all.get(i)))
+                .toList();
+        more.addAll(all);
+        return nextResult();
+    }
+
+    private void noteSchemaChanges(Collection<String> statements) {
+        DriverSession session = connection.session();
+        for (String statement : statements) {
+            switch (SqlKind.firstWord(statement)) {
+                case "CREATE", "ALTER", "DROP" -> session.tableKeys.schemaChanged(session.transaction.isOpen());
+                case "ROLLBACK" -> session.tableKeys.partlyRolledBack();
+                default -> {}
+            }
+        }
+    }
+
+    private ResultSet result(Rows rows, Origin origin) {
+        return new LightraftResultSet(this, rows, origin, connection.moments(), maxRows, scrolls, this::resultClosed);
     }
 
     /** Moves to the outcome of the next statement in the same SQL string, and returns whether it is a result set. */
     private boolean nextResult() {
         Outcome next = more.poll();
         Rows rows = next == null ? null : next.rows();
-        result = rows == null ? null : result(rows, List::of);
+        result = rows == null ? null : result(rows, Origin.UNKNOWN);
         updateCount = next == null || rows != null ? -1 : next.changedRows();
         return rows != null;
     }
@@ -127,7 +152,7 @@ class LightraftStatement extends PlainStatement {
     /** Discards the result set and the generated keys of the previous execution. */
     private void forget() throws SQLException {
         closeResult();
-        keys = null;
+        executed = List.of();
     }
 
     private void closeResult() throws SQLException {
@@ -140,17 +165,12 @@ class LightraftStatement extends PlainStatement {
         }
     }
 
-    private static Rows rowids(List<Outcome> outcomes) {
-        List<@Nullable Object[]> rows = new ArrayList<>();
-        for (Outcome outcome : outcomes) {
-            if (outcome.insertedRowid() != null && outcome.changedRows() > 0) { // otherwise the rowid is stale
-                rows.add(new Object[] {outcome.insertedRowid()});
-            }
-        }
-        return new Rows(ROWID, rows);
-    }
-
     final ResultSet query(BoundStatement statement) throws SQLException {
+        if (!SqlKind.of(statement.sql()).isRead() && split(statement).stream().allMatch(SqlKind::givesNoRows)) {
+            forget();
+            throw new SQLException(
+                    "The statement returns no rows, and was not run. Use execute() or executeUpdate().", "02000");
+        }
         run(statement, GeneratedKeys.NONE);
         while (result == null && !more.isEmpty()) {
             nextResult();
@@ -170,79 +190,70 @@ class LightraftStatement extends PlainStatement {
         return changedRows;
     }
 
+    private BoundStatement plain(String sql) throws SQLException {
+        checkOpen();
+        return new BoundStatement(escapes ? connection.nativeSQL(sql) : sql);
+    }
+
+    @Override
+    public void setEscapeProcessing(boolean on) throws SQLException {
+        checkOpen();
+        escapes = on;
+    }
+
+    @Override
+    public int getResultSetType() {
+        return scrolls ? ResultSet.TYPE_SCROLL_INSENSITIVE : ResultSet.TYPE_FORWARD_ONLY;
+    }
+
     @Override
     public ResultSet executeQuery(String sql) throws SQLException {
-        return query(new BoundStatement(sql));
+        return query(plain(sql));
     }
 
     @Override
     public boolean execute(String sql) throws SQLException {
-        return run(new BoundStatement(sql), GeneratedKeys.NONE);
+        return run(plain(sql), GeneratedKeys.NONE);
     }
 
     @Override
     public boolean execute(String sql, int generatedKeys) throws SQLException {
-        return run(new BoundStatement(sql), GeneratedKeys.of(generatedKeys));
+        return run(plain(sql), GeneratedKeys.of(generatedKeys));
     }
 
     @Override
     public boolean execute(String sql, int[] columns) throws SQLException {
-        return run(new BoundStatement(sql), GeneratedKeys.of(columns));
+        return run(plain(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public boolean execute(String sql, String[] columns) throws SQLException {
-        return run(new BoundStatement(sql), GeneratedKeys.of(columns));
+        return run(plain(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public long executeLargeUpdate(String sql) throws SQLException {
-        return update(new BoundStatement(sql), GeneratedKeys.NONE);
+        return update(plain(sql), GeneratedKeys.NONE);
     }
 
     @Override
     public long executeLargeUpdate(String sql, int generatedKeys) throws SQLException {
-        return update(new BoundStatement(sql), GeneratedKeys.of(generatedKeys));
+        return update(plain(sql), GeneratedKeys.of(generatedKeys));
     }
 
     @Override
     public long executeLargeUpdate(String sql, int[] columns) throws SQLException {
-        return update(new BoundStatement(sql), GeneratedKeys.of(columns));
+        return update(plain(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public long executeLargeUpdate(String sql, String[] columns) throws SQLException {
-        return update(new BoundStatement(sql), GeneratedKeys.of(columns));
-    }
-
-    @Override
-    public int executeUpdate(String sql) throws SQLException {
-        return count(executeLargeUpdate(sql));
-    }
-
-    @Override
-    public int executeUpdate(String sql, int generatedKeys) throws SQLException {
-        return count(executeLargeUpdate(sql, generatedKeys));
-    }
-
-    @Override
-    public int executeUpdate(String sql, int[] columns) throws SQLException {
-        return count(executeLargeUpdate(sql, columns));
-    }
-
-    @Override
-    public int executeUpdate(String sql, String[] columns) throws SQLException {
-        return count(executeLargeUpdate(sql, columns));
-    }
-
-    static int count(long rows) {
-        return (int) Math.min(rows, Integer.MAX_VALUE);
+        return update(plain(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public void addBatch(String sql) throws SQLException {
-        checkOpen();
-        batch.add(new BoundStatement(sql));
+        batch.add(plain(sql));
     }
 
     @Override
@@ -252,49 +263,54 @@ class LightraftStatement extends PlainStatement {
     }
 
     @Override
-    public int[] executeBatch() throws SQLException {
-        return Arrays.stream(executeLargeBatch())
-                .mapToInt(LightraftStatement::count)
-                .toArray();
+    public long[] executeLargeBatch() throws SQLException {
+        return runBatch(GeneratedKeys.NONE);
     }
 
-    @Override
-    public long[] executeLargeBatch() throws SQLException {
+    final long[] runBatch(GeneratedKeys wanted) throws SQLException {
         forget();
-        List<BoundStatement> statements = new ArrayList<>();
-        for (BoundStatement statement : batch) {
-            statements.add(keysWanted.areColumns() ? keysWanted.addTo(statement) : statement);
-        }
+        keysWanted = wanted;
+        List<BoundStatement> given = List.copyOf(batch);
         batch.clear();
         Call call = connection.session().call(timeoutSeconds);
         running = call;
+        Map<String, String> toSend = new HashMap<>(); // a batch has few different statements
         try {
+            List<BoundStatement> statements = new ArrayList<>();
+            for (BoundStatement statement : given) {
+                String sql = toSend.get(statement.sql());
+                if (sql == null) {
+                    sql = wanted.addTo(
+                            IdentityColumns.translate(statement.sql()), table -> connection.keyOf(table, call));
+                    toSend.put(statement.sql(), sql);
+                }
+                statements.add(new BoundStatement(sql, statement.values()));
+            }
             List<Outcome> outcomes = new Batch(connection.session(), statements, call).run();
-            keys = keysWanted.areColumns() ? Batch.rows(outcomes) : rowids(outcomes);
+            executed = new ArrayList<>();
+            for (int i = 0; i < outcomes.size(); i++) {
+                String sql = given.get(i).sql();
+                executed.add(new Executed(sql, !sql.equals(toSend.get(sql)), outcomes.get(i)));
+            }
             return outcomes.stream().mapToLong(Outcome::changedRows).toArray();
+        } catch (BatchUpdateException e) {
+            throw e;
+        } catch (SQLException e) { // before anything was sent
+            throw new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), new long[0], e);
         } finally {
             running = null;
+            noteSchemaChanges(toSend.keySet());
         }
-    }
-
-    /** Sets which generated keys the batch of a prepared statement should return. */
-    final void wantKeys(GeneratedKeys wanted) {
-        keysWanted = wanted;
     }
 
     /** Returns the keys that the last INSERT generated, whether or not they were asked for. */
     @Override
     public ResultSet getGeneratedKeys() throws SQLException {
         checkOpen();
-        Rows generated = keys;
-        keys = null;
-        return new LightraftResultSet(
-                this,
-                generated == null ? new Rows(ROWID, List.of()) : generated,
-                List::of,
-                connection.moments(),
-                0,
-                () -> {});
+        Rows keys = keysWanted.collect(
+                executed, table -> connection.keyOf(table, connection.session().call(timeoutSeconds)));
+        executed = List.of();
+        return new LightraftResultSet(this, keys, connection.moments());
     }
 
     @Override
@@ -307,16 +323,6 @@ class LightraftStatement extends PlainStatement {
     public long getLargeUpdateCount() throws SQLException {
         checkOpen();
         return updateCount;
-    }
-
-    @Override
-    public int getUpdateCount() throws SQLException {
-        return count(getLargeUpdateCount());
-    }
-
-    @Override
-    public boolean getMoreResults() throws SQLException {
-        return getMoreResults(CLOSE_CURRENT_RESULT);
     }
 
     /** Moves to the next result. If one SQL string had several statements, each of them has a result. */
@@ -407,16 +413,6 @@ class LightraftStatement extends PlainStatement {
     @Override
     public void setLargeMaxRows(long rows) throws SQLException {
         maxRows = notNegative(rows, "A number of rows");
-    }
-
-    @Override
-    public int getMaxRows() throws SQLException {
-        return count(getLargeMaxRows());
-    }
-
-    @Override
-    public void setMaxRows(int rows) throws SQLException {
-        setLargeMaxRows(rows);
     }
 
     @Override

@@ -15,6 +15,9 @@ final class Rows {
 
     static final int ALL = Integer.MAX_VALUE;
 
+    /** How many fetches, of about a megabyte each, {@link #readAhead} makes. */
+    private static final int READ_AHEAD_FETCHES = 8;
+
     /** Supplies the rows that are not in memory yet. */
     interface Source {
 
@@ -35,6 +38,7 @@ final class Rows {
     private final Queue<@Nullable Object[]> ready = new ArrayDeque<>();
     private final ReentrantLock lock;
     private @Nullable Source source;
+    private int fetchesAhead;
 
     /**
      * Creates rows that are still arriving from a node.
@@ -119,6 +123,28 @@ final class Rows {
             read(ALL);
         } catch (SQLException e) {
             endWith(e);
+        }
+    }
+
+    /** Reads the remaining rows into memory, up to a limit. An error is thrown later, when the program reaches it. */
+    void readAhead() {
+        try {
+            while (!areComplete() && fetchesAhead < READ_AHEAD_FETCHES) {
+                fetchesAhead++;
+                read(ALL - 1);
+            }
+        } catch (SQLException e) {
+            endWith(e);
+        }
+    }
+
+    /** Returns the rows that are in memory, without consuming them. */
+    List<@Nullable Object[]> buffered() {
+        lock.lock();
+        try {
+            return new ArrayList<>(ready);
+        } finally {
+            lock.unlock();
         }
     }
 

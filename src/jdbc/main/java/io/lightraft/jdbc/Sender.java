@@ -54,6 +54,15 @@ final class Sender {
         stream = HranaStream.to(url.cluster(), url.get(Property.LEVEL));
     }
 
+    /** Checks that a node is ready, without using the connection's stream. May be called from any thread. */
+    void checkOnNewStream(Call call) throws SQLException {
+        try (HranaStream other = HranaStream.to(url.cluster(), url.get(Property.LEVEL))) {
+            other.check(false, call);
+        } catch (IOException e) {
+            throw Errors.notDone(e);
+        }
+    }
+
     /** Records the call that is about to run, so that {@link #abort} can cancel it. */
     void willRun(Call call) {
         running = call;

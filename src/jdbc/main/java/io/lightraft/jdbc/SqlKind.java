@@ -22,10 +22,21 @@ enum SqlKind {
         String first = firstWord(sql);
         SqlKind kind = switch (first) {
             case "WITH" -> ofWord(verbAfterWith(sql));
-            case "ROLLBACK" -> namesSavepoint(sql) ? SAVEPOINT : CONTROL;
+            case "ROLLBACK" -> hasWord(sql, "TO") ? SAVEPOINT : CONTROL;
             default -> ofWord(first);
         };
         return kind == READ && LockingClause.isIn(sql) ? LOCKING_READ : kind;
+    }
+
+    /** Whether one statement certainly has no result set. A PRAGMA may have one, and SQLite reports what is invalid. */
+    static boolean givesNoRows(String sql) {
+        String first = firstWord(sql);
+        return switch (first.equals("WITH") ? verbAfterWith(sql) : first) {
+            case "INSERT", "REPLACE", "UPDATE", "DELETE" -> !hasWord(sql, "RETURNING");
+            case "CREATE", "ALTER", "DROP", "ANALYZE", "REINDEX", "VACUUM" -> true;
+            case "BEGIN", "COMMIT", "END", "ROLLBACK", "SAVEPOINT", "RELEASE" -> true;
+            default -> false;
+        };
     }
 
     boolean isRead() {
@@ -36,13 +47,10 @@ enum SqlKind {
         return this == WRITE || this == LOCKING_READ;
     }
 
-    /**
-     * Whether a ROLLBACK names a savepoint, as in {@code ROLLBACK TO x} or {@code ROLLBACK TRANSACTION TO SAVEPOINT x}.
-     */
-    private static boolean namesSavepoint(String rollback) {
-        SqlScanner scanner = new SqlScanner(rollback);
+    private static boolean hasWord(String sql, String word) {
+        SqlScanner scanner = new SqlScanner(sql);
         while (scanner.next()) {
-            if (scanner.word().equals("TO")) {
+            if (scanner.word().equals(word)) {
                 return true;
             }
         }

@@ -49,6 +49,12 @@ final class Transaction {
     private boolean isSavepoint;
     private String loss = "";
 
+    private final Runnable whenEnded;
+
+    Transaction(Runnable whenEnded) {
+        this.whenEnded = whenEnded;
+    }
+
     State state() {
         return state;
     }
@@ -208,6 +214,7 @@ final class Transaction {
         state = State.NONE;
         wrote = false;
         isSavepoint = false;
+        whenEnded.run();
     }
 
     void lose(String why) {

@@ -5,7 +5,8 @@
  *
  * <ol>
  * <li>{@code LightraftStatement} holds the SQL. {@code LightraftPreparedStatement} adds the parameters, which the
- *     {@code value} package has converted to SQLite's types.
+ *     {@code value} package has converted to SQLite's types. The {@code text} package translates JDBC's escapes, and
+ *     rewrites comparisons with decimals and times. {@code GeneratedKeys} may add a RETURNING clause.
  * <li>{@code DriverSession} puts BEGIN before the first statement of a transaction. It refuses statements that would
  *     run outside the transaction that the program believes is open.
  * <li>{@code Sender} sends the statement to a node, and again if the {@code resend} package allows it.

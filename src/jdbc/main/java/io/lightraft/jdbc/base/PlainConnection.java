@@ -40,12 +40,6 @@ public abstract class PlainConnection implements Connection {
         throw noProcedures();
     }
 
-    /** Returns the SQL unchanged, since there is nothing to translate. */
-    @Override
-    public String nativeSQL(String sql) {
-        return sql;
-    }
-
     @Override
     public @Nullable SQLWarning getWarnings() {
         return null;

@@ -4,14 +4,61 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The methods of {@code Statement} that are the same for all statements. */
 public abstract class PlainStatement implements Statement {
 
     @Override
-    public int getResultSetType() {
-        return ResultSet.TYPE_FORWARD_ONLY;
+    public int executeUpdate(String sql) throws SQLException {
+        return count(executeLargeUpdate(sql));
+    }
+
+    @Override
+    public int executeUpdate(String sql, int generatedKeys) throws SQLException {
+        return count(executeLargeUpdate(sql, generatedKeys));
+    }
+
+    @Override
+    public int executeUpdate(String sql, int[] columns) throws SQLException {
+        return count(executeLargeUpdate(sql, columns));
+    }
+
+    @Override
+    public int executeUpdate(String sql, String[] columns) throws SQLException {
+        return count(executeLargeUpdate(sql, columns));
+    }
+
+    protected static int count(long rows) {
+        return (int) Math.min(rows, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public int[] executeBatch() throws SQLException {
+        return Arrays.stream(executeLargeBatch())
+                .mapToInt(PlainStatement::count)
+                .toArray();
+    }
+
+    @Override
+    public int getUpdateCount() throws SQLException {
+        return count(getLargeUpdateCount());
+    }
+
+    @Override
+    public boolean getMoreResults() throws SQLException {
+        return getMoreResults(CLOSE_CURRENT_RESULT);
+    }
+
+    @Override
+    public int getMaxRows() throws SQLException {
+        return count(getLargeMaxRows());
+    }
+
+    @Override
+    public void setMaxRows(int rows) throws SQLException {
+        setLargeMaxRows(rows);
     }
 
     @Override
@@ -49,10 +96,6 @@ public abstract class PlainStatement implements Statement {
             throw Unsupported.because("Values always come whole. Use substr() in the query.");
         }
     }
-
-    /** Does nothing, since SQLite's SQL needs no JDBC escapes. */
-    @Override
-    public void setEscapeProcessing(boolean on) {}
 
     @Override
     public void setCursorName(String name) throws SQLException {

@@ -18,68 +18,11 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import org.jspecify.annotations.Nullable;
 
-/** The methods of {@code ResultSet} that scroll or update. They throw, since results are forward-only and read-only. */
+/** The methods of {@code ResultSet} that update. They throw, since results are read-only. */
 abstract class ReadOnlyResultSet implements ResultSet {
 
     private static SQLException readOnly() {
         return Unsupported.because("Results can only be read. Send an UPDATE, INSERT or DELETE instead.");
-    }
-
-    private static SQLException onlyForward() {
-        return Unsupported.because(
-                "Results are read forward, by next(). Run the query again, or keep the rows in a list.");
-    }
-
-    @Override
-    public void beforeFirst() throws SQLException {
-        throw onlyForward();
-    }
-
-    @Override
-    public void afterLast() throws SQLException {
-        throw onlyForward();
-    }
-
-    @Override
-    public boolean first() throws SQLException {
-        throw onlyForward();
-    }
-
-    @Override
-    public boolean last() throws SQLException {
-        throw onlyForward();
-    }
-
-    @Override
-    public boolean absolute(int number) throws SQLException {
-        throw onlyForward();
-    }
-
-    @Override
-    public boolean relative(int count) throws SQLException {
-        throw onlyForward();
-    }
-
-    @Override
-    public boolean previous() throws SQLException {
-        throw onlyForward();
-    }
-
-    @Override
-    public int getType() {
-        return TYPE_FORWARD_ONLY;
-    }
-
-    @Override
-    public int getFetchDirection() {
-        return FETCH_FORWARD;
-    }
-
-    @Override
-    public void setFetchDirection(int direction) throws SQLException {
-        if (direction != FETCH_FORWARD) {
-            throw onlyForward();
-        }
     }
 
     @Override

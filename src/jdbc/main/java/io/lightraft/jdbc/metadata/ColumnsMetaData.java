@@ -16,17 +16,24 @@ public final class ColumnsMetaData implements ResultSetMetaData {
 
     /** Supplies sample values, which give a column its type if the schema declares none. */
     public interface Sample {
-        /**
-         * Returns the column's value in the current row. Before {@code next()} it uses the first row, since programs
-         * ask then too.
-         */
+        /** Returns a value whose type can hold all values of the column, or null if that is not known. */
         @Nullable
         Object value(int column) throws SQLException;
     }
 
     /** Asks a node which tables the columns come from, since results don't include that. */
     public interface Origin {
-        List<Column> describe() throws SQLException;
+        Origin UNKNOWN = new Origin() {};
+
+        /** Returns "" for an expression. */
+        default String table(int column) {
+            return "";
+        }
+
+        /** Whether the column is its table's rowid, or the alias of that. */
+        default boolean isRowid(int column, String label) throws SQLException {
+            return false;
+        }
     }
 
     private final List<Column> columns;
@@ -71,10 +78,7 @@ public final class ColumnsMetaData implements ResultSetMetaData {
     @Override
     public String getTableName(int column) throws SQLException {
         column(column);
-        List<Column> described = origin.describe();
-        String table =
-                described.size() < column ? null : described.get(column - 1).table();
-        return table == null ? "" : table;
+        return origin.table(column);
     }
 
     @Override
@@ -92,7 +96,13 @@ public final class ColumnsMetaData implements ResultSetMetaData {
     @Override
     public int getColumnType(int column) throws SQLException {
         DeclaredType type = declared(column);
-        return type.jdbcType(type.name().isEmpty() ? sample.value(column) : null);
+        if (type.name().isEmpty()) {
+            return type.jdbcType(sample.value(column));
+        }
+        // A UNION has the declared type of its first query, whatever the others return.
+        int declared = type.jdbcType(null);
+        boolean integer = declared == Types.INTEGER || declared == Types.BIGINT;
+        return integer && sample.value(column) instanceof Double ? Types.DOUBLE : declared;
     }
 
     @Override
@@ -156,8 +166,7 @@ public final class ColumnsMetaData implements ResultSetMetaData {
 
     @Override
     public boolean isAutoIncrement(int column) throws SQLException {
-        column(column);
-        return false;
+        return declared(column).name().equals("INTEGER") && origin.isRowid(column, getColumnLabel(column));
     }
 
     @Override

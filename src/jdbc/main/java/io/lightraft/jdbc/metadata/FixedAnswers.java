@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.metadata;
 
+import io.lightraft.jdbc.text.EscapeFunctions;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.RowIdLifetime;
@@ -207,7 +208,7 @@ abstract class FixedAnswers extends SupportedSql {
 
     @Override
     public String getNumericFunctions() {
-        return "";
+        return EscapeFunctions.NUMERIC;
     }
 
     @Override
@@ -237,17 +238,17 @@ abstract class FixedAnswers extends SupportedSql {
 
     @Override
     public String getStringFunctions() {
-        return "";
+        return EscapeFunctions.STRING;
     }
 
     @Override
     public String getSystemFunctions() {
-        return "";
+        return EscapeFunctions.SYSTEM;
     }
 
     @Override
     public String getTimeDateFunctions() {
-        return "DATE,TIME,DATETIME,JULIANDAY,STRFTIME";
+        return EscapeFunctions.TIME_DATE + ",DATE,TIME,DATETIME,JULIANDAY,STRFTIME";
     }
 
     @Override

@@ -147,7 +147,7 @@ abstract class SupportedSql implements DatabaseMetaData {
 
     @Override
     public boolean supportsLikeEscapeClause() {
-        return false;
+        return true;
     }
 
     @Override
@@ -237,7 +237,7 @@ abstract class SupportedSql implements DatabaseMetaData {
 
     @Override
     public boolean supportsResultSetConcurrency(int type, int concurrency) {
-        return type == ResultSet.TYPE_FORWARD_ONLY && concurrency == ResultSet.CONCUR_READ_ONLY;
+        return supportsResultSetType(type) && concurrency == ResultSet.CONCUR_READ_ONLY;
     }
 
     @Override
@@ -247,7 +247,7 @@ abstract class SupportedSql implements DatabaseMetaData {
 
     @Override
     public boolean supportsResultSetType(int type) {
-        return type == ResultSet.TYPE_FORWARD_ONLY;
+        return type == ResultSet.TYPE_FORWARD_ONLY || type == ResultSet.TYPE_SCROLL_INSENSITIVE;
     }
 
     @Override

@@ -2,22 +2,37 @@ package io.lightraft.jdbc.value;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.NClob;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.GregorianCalendar;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a value to the Java type that a program asks for. */
@@ -68,12 +83,51 @@ public final class Conversions {
             Instant instant = moments.instant(value, null);
             return instant == null ? null : instant.atZone(moments.zone()).toOffsetDateTime();
         });
+        TYPES.put(OffsetTime.class, (value, moments) -> moments.offsetTime(value));
+        TYPES.put(Calendar.class, (value, moments) -> {
+            Instant instant = moments.instant(value, null);
+            return instant == null ? null : GregorianCalendar.from(instant.atZone(moments.zone()));
+        });
+        putParsed(Duration.class, Duration::parse);
+        putParsed(Period.class, Period::parse);
+        putParsed(Year.class, text -> Year.of(Integer.parseInt(text)));
+        putParsed(YearMonth.class, YearMonth::parse);
+        putParsed(MonthDay.class, MonthDay::parse);
+        putParsed(ZoneId.class, ZoneId::of);
+        putParsed(ZoneOffset.class, ZoneOffset::of);
+        putParsed(URI.class, URI::create);
+        putParsed(Character.class, text -> text.length() == 1 ? text.charAt(0) : null);
+    }
+
+    /** Adds a type that is written as its {@code toString()}. */
+    private static void putParsed(Class<?> type, Function<String, @Nullable Object> parser) {
+        TYPES.put(type, (value, moments) -> parse(type, Values.text(value), parser));
+    }
+
+    private static Object parse(Class<?> type, String text, Function<String, @Nullable Object> parser)
+            throws SQLException {
+        try {
+            Object parsed = parser.apply(text);
+            if (parsed != null) {
+                return parsed;
+            }
+        } catch (DateTimeException | IllegalArgumentException e) {
+            // reported below
+        }
+        throw new SQLDataException("'" + text + "' is not a valid " + type.getSimpleName() + ".", "22018");
+    }
+
+    private static @Nullable Object constant(Class<?> type, String name) {
+        return Arrays.stream(type.getEnumConstants())
+                .filter(constant -> ((Enum<?>) constant).name().equals(name))
+                .findFirst()
+                .orElse(null);
     }
 
     private Conversions() {}
 
     public static boolean isKnown(Class<?> type) {
-        return type == Object.class || TYPES.containsKey(type);
+        return type == Object.class || type.isEnum() || TYPES.containsKey(type);
     }
 
     /**
@@ -82,6 +136,9 @@ public final class Conversions {
      * @param type a type for which {@link #isKnown} is true
      */
     public static @Nullable Object to(Class<?> type, @Nullable Object value, DateTimes moments) throws SQLException {
+        if (value != null && type.isEnum()) {
+            return parse(type, Values.text(value), name -> constant(type, name));
+        }
         Conversion conversion = TYPES.get(type);
         return value == null || conversion == null ? null : conversion.of(value, moments);
     }
@@ -104,7 +161,7 @@ public final class Conversions {
                 case Types.TIMESTAMP:
                     return orSame(moments.timestamp(value, null), value);
                 case Types.DECIMAL, Types.NUMERIC:
-                    return Values.decimal(value);
+                    return type.decimal(value);
                 case Types.BOOLEAN:
                     return value instanceof Long number && (number == 0 || number == 1)
                             ? (Object) (number == 1)

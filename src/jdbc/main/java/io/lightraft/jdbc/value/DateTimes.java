@@ -45,10 +45,14 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
             .toFormatter();
 
     private static final Pattern TEXT = Pattern.compile("(?:(\\d{4}-\\d{2}-\\d{2})(?:[ T]+|$))?"
-            + "(?:(\\d{2}:\\d{2}(?::\\d{2}(?:\\.\\d{1,9})?)?)\\d*\\s*(Z|[+-]\\d{2}(?::?\\d{2})?)?)?");
+            + "(?:(\\d{2}:\\d{2}(?::\\d{2}(?:\\.\\d{1,9})?)?)\\d*\\s*(Z|[+-]\\d{2}(?::?\\d{2}){0,2})?)?");
 
     private static final double JULIAN_DAY_OF_1970 = 2440587.5;
     private static final double MILLIS_OF_DAY = 86_400_000;
+
+    public static boolean isDateOrTime(@Nullable Object value) {
+        return value instanceof java.util.Date || value instanceof Calendar || value instanceof TemporalAccessor;
+    }
 
     /** Converts a date or time to the value that SQLite stores. Returns null if the value is not a date or time. */
     public @Nullable Object write(Object value, @Nullable Calendar calendar) {
@@ -70,8 +74,10 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
             return DATE_TIME.format(local);
         } else if (value instanceof LocalDate date) {
             return date.toString();
-        } else if (value instanceof LocalTime || value instanceof OffsetTime) {
-            return TIME.format((TemporalAccessor) value);
+        } else if (value instanceof LocalTime time) {
+            return TIME.format(time);
+        } else if (value instanceof OffsetTime time) {
+            return TIME.format(time) + time.getOffset(); // in another zone it could fall on another day
         }
         Instant instant = value instanceof Instant moment
                 ? moment
@@ -122,6 +128,17 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
         return offset == null
                 ? text.local()
                 : LocalDateTime.ofInstant(text.local().toInstant(offset), zoneOf(calendar));
+    }
+
+    /** Reads a column's value as a time with the offset that it has, or else with that of {@link #zone}. */
+    @Nullable
+    OffsetTime offsetTime(Object value) throws SQLException {
+        Instant instant = instant(value, null);
+        if (instant == null) {
+            return null;
+        }
+        ZoneOffset offset = value instanceof Number ? null : parse(value).offset();
+        return OffsetTime.ofInstant(instant, offset == null ? zone : offset);
     }
 
     private ZoneId zoneOf(@Nullable Calendar calendar) {

@@ -1,5 +1,8 @@
 package io.lightraft.jdbc.value;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.sql.SQLException;
 import java.sql.Types;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +28,13 @@ public record DeclaredType(String name, int precision, int scale) {
     private static final Map<String, DeclaredType> PARSED = new ConcurrentHashMap<>();
 
     private static final int MAX_PARSED = 1_000;
+
+    private static final int MAX_SCALE = 1_000;
+
+    /** A rounding error fills a double's digits, and is at least this many places behind the declared scale. */
+    private static final int NOISE_PLACES = 3;
+
+    private static final int NOISE_PRECISION = 14;
 
     private static final Map<String, Integer> KNOWN = Map.ofEntries(
             Map.entry("BOOLEAN", Types.BOOLEAN),
@@ -105,6 +115,24 @@ public record DeclaredType(String name, int precision, int scale) {
             return Types.BLOB;
         }
         return value == null ? Types.NUMERIC : Types.VARCHAR;
+    }
+
+    /**
+     * Reads a value with the declared scale: 12.5 in a {@code NUMERIC(19, 2)} is 12.50, and so is 12.500000000000002.
+     * Real digits beyond the scale stay. SQLite has stored them, and a program that writes the row back would lose them.
+     */
+    public BigDecimal decimal(Object value) throws SQLException {
+        BigDecimal number = Values.decimal(value);
+        int type = jdbcType(null);
+        boolean hasScale = (type == Types.DECIMAL || type == Types.NUMERIC) && precision > 0 && scale <= MAX_SCALE;
+        if (!hasScale || !(value instanceof Number)) {
+            return number;
+        }
+        BigDecimal scaled = number.setScale(scale, RoundingMode.HALF_UP);
+        BigDecimal error = number.subtract(scaled).abs();
+        boolean noise = number.precision() >= NOISE_PRECISION
+                && error.compareTo(BigDecimal.ONE.movePointLeft(scale + NOISE_PLACES)) < 0;
+        return error.signum() == 0 || noise ? scaled : number;
     }
 
     /** Returns the type name for result metadata: the declared name, or else the type of the value. Never empty. */

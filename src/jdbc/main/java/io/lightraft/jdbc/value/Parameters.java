@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringWriter;
-import java.math.BigDecimal;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.SQLDataException;
@@ -60,42 +59,6 @@ public final class Parameters {
                     "22018");
         }
         return value.toString();
-    }
-
-    /**
-     * Converts a parameter for which the program named an SQL type.
-     *
-     * @param type a constant from {@link java.sql.Types}. It matters only for values that could be text or a number.
-     */
-    public static @Nullable Object toSqlite(@Nullable Object value, int type, DateTimes moments) throws SQLException {
-        return switch (type) {
-            case java.sql.Types.BIT, java.sql.Types.BOOLEAN ->
-                value instanceof String text
-                        ? (Object) (Boolean.parseBoolean(text) ? 1L : 0L)
-                        : toSqlite(value, moments, null);
-            case java.sql.Types.TINYINT, java.sql.Types.SMALLINT, java.sql.Types.INTEGER, java.sql.Types.BIGINT ->
-                value instanceof String
-                                || value instanceof BigDecimal
-                                || value instanceof Double
-                                || value instanceof Float
-                        ? integer(toSqlite(value, moments, null))
-                        : toSqlite(value, moments, null);
-            case java.sql.Types.REAL, java.sql.Types.FLOAT, java.sql.Types.DOUBLE ->
-                value instanceof String || value instanceof Number
-                        ? (Object) Values.decimal(value instanceof Long ? value : value.toString())
-                                .doubleValue()
-                        : toSqlite(value, moments, null);
-            case java.sql.Types.CHAR, java.sql.Types.VARCHAR, java.sql.Types.LONGVARCHAR, java.sql.Types.NVARCHAR ->
-                value instanceof Number || value instanceof Boolean ? value.toString() : toSqlite(value, moments, null);
-            default -> toSqlite(value, moments, null);
-        };
-    }
-
-    private static @Nullable Object integer(@Nullable Object value) throws SQLException {
-        if (value instanceof Double real && real.isNaN()) {
-            return null;
-        }
-        return Values.integer(value, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     /** Reads at most {@code length} bytes from a stream. */

@@ -60,6 +60,10 @@ public final class Values {
                 + String.format("e%s%02d", exponent < 0 ? "-" : "+", Math.abs(exponent));
     }
 
+    static boolean isNumber(String text) {
+        return REAL.matcher(text.stripTrailing()).matches();
+    }
+
     /** Converts a value to a double. Text gives the number that it begins with, or 0 if there is none. NULL gives 0. */
     public static double real(@Nullable Object value) {
         if (value instanceof Number number) {

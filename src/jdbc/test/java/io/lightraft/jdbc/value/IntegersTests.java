@@ -10,7 +10,6 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +27,8 @@ class IntegersTests {
     void theExponentCountsWhenANumberIsBoundAndWhenItIsRead(String text, long whole) throws SQLException {
         for (Object value : List.of(text, new BigDecimal(text), Double.valueOf(text), Float.valueOf(text))) {
             for (int type : SQL_TYPES) {
-                assertThat(Parameters.toSqlite(value, type, MOMENTS)).isEqualTo(whole);
+                boolean hasFraction = Double.parseDouble(text) != whole;
+                assertThat(TargetTypes.convert(value, type)).isEqualTo(hasFraction ? value : whole);
             }
             Object stored = Parameters.toSqlite(value, MOMENTS, null);
             for (Class<?> type : JAVA_TYPES) {
@@ -41,8 +41,7 @@ class IntegersTests {
     @ParameterizedTest
     @ValueSource(strings = {"9.223372036854775808E+18", "-1e19", "1e999999999", "1e99999999999"})
     void aNumberThatItsExponentMakesTooLargeIsRefused(String text) {
-        assertThatThrownBy(() -> Parameters.toSqlite(text, Types.BIGINT, MOMENTS))
-                .isInstanceOf(SQLDataException.class);
+        assertThatThrownBy(() -> TargetTypes.convert(text, Types.BIGINT)).isInstanceOf(SQLDataException.class);
         assertThatThrownBy(() -> Conversions.to(Long.class, text, MOMENTS)).isInstanceOf(SQLDataException.class);
     }
 
@@ -50,11 +49,5 @@ class IntegersTests {
     @CsvSource({"9.223372036854775807E+18, 9223372036854775807", "1e-99999999999, 0", "12e3f, 12", "abc, 0"})
     void noDigitIsLostAndOtherTextGivesTheIntegerThatItBeginsWith(String text, long whole) throws SQLException {
         assertThat(Conversions.to(Long.class, text, MOMENTS)).isEqualTo(whole);
-    }
-
-    @Test
-    void notANumberIsBoundAsNull() throws SQLException {
-        assertThat(Parameters.toSqlite(Double.NaN, Types.BIGINT, MOMENTS)).isNull();
-        assertThat(Parameters.toSqlite(Float.NaN, Types.INTEGER, MOMENTS)).isNull();
     }
 }

@@ -1,0 +1,57 @@
+package io.lightraft.jdbc.keys;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the rows of a table are identified.
+ *
+ * @param columns all columns, in order; empty if there is no such table
+ * @param isRowid whether the rowid is the key: the primary key is its alias, or there is none
+ * @param isVirtual whether it is a view or a virtual table, for which RETURNING gives no rowid
+ */
+public record TableKey(List<String> columns, List<String> primaryKey, boolean isRowid, boolean isVirtual) {
+
+    /** Every primary key has an index, except for the rowid's alias. */
+    static final String QUERY = """
+            SELECT name, pk, EXISTS(SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'),
+              EXISTS(SELECT 1 FROM sqlite_schema WHERE name = ?1 COLLATE NOCASE AND type <> 'trigger' AND rootpage = 0)
+            FROM pragma_table_xinfo(?1) WHERE hidden <> 1 ORDER BY cid""";
+
+    static TableKey of(List<@Nullable Object[]> rows) {
+        List<String> columns = new ArrayList<>();
+        List<String> primaryKey = new ArrayList<>();
+        for (@Nullable Object[] row : rows) {
+            columns.add(String.valueOf(row[0]));
+            if (isTrue(row[1])) {
+                primaryKey.add(String.valueOf(row[0]));
+            }
+        }
+        boolean isVirtual = !rows.isEmpty() && isTrue(rows.get(0)[3]);
+        boolean isRowid = rows.isEmpty() || !isTrue(rows.get(0)[2]);
+        return new TableKey(List.copyOf(columns), List.copyOf(primaryKey), isRowid, isVirtual);
+    }
+
+    private static boolean isTrue(@Nullable Object flag) {
+        return flag instanceof Long number && number != 0;
+    }
+
+    /** Whether this name means the rowid. */
+    public boolean isRowid(String column) {
+        return rowidNames().anyMatch(column::equalsIgnoreCase);
+    }
+
+    /** Returns a name for the rowid, or null if the table's columns hide all of them. */
+    public @Nullable String rowidName() {
+        return rowidNames().findFirst().orElse(null);
+    }
+
+    private Stream<String> rowidNames() {
+        return Stream.concat(
+                isRowid ? primaryKey.stream() : Stream.empty(),
+                Stream.of("rowid", "_rowid_", "oid")
+                        .filter(name -> columns.stream().noneMatch(name::equalsIgnoreCase)));
+    }
+}

@@ -1,0 +1,80 @@
+package io.lightraft.jdbc.keys;
+
+import io.lightraft.jdbc.hrana.ClusterAddress.Host;
+import io.lightraft.jdbc.hrana.Deadline;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection's view of a cache of {@link TableKey}s that all connections share. A schema change in this JVM
+ * invalidates the cache at once. One by another program is noticed when the entry expires.
+ */
+public final class TableKeys {
+
+    /** Runs a query with one parameter. */
+    public interface Query {
+        List<@Nullable Object[]> run(String sql, String value) throws SQLException;
+    }
+
+    private static final long LIFETIME_MILLIS = 60_000;
+    private static final int MAX_ENTRIES = 10_000;
+
+    private record Name(List<Host> cluster, String table) {}
+
+    private record Entry(TableKey key, long generation, Deadline expiry) {}
+
+    private static final Map<Name, Entry> SHARED = new ConcurrentHashMap<>();
+
+    /** Counts schema changes in any cluster, since two URLs may name the same one. */
+    private static final AtomicLong GENERATION = new AtomicLong();
+
+    private final List<Host> cluster;
+
+    /** {@link #SHARED}, or a private map while the connection's transaction has a schema that others don't see. */
+    private volatile Map<Name, Entry> entries = SHARED;
+
+    public TableKeys(List<Host> cluster) {
+        this.cluster = cluster;
+    }
+
+    public TableKey get(String table, Query query) throws SQLException {
+        Map<Name, Entry> cache = entries;
+        Name name = new Name(cluster, table);
+        long generation = GENERATION.get();
+        Entry known = cache.get(name);
+        if (known != null && known.generation == generation && !known.expiry.hasPassed()) {
+            return known.key;
+        }
+        TableKey key = TableKey.of(query.run(TableKey.QUERY, table));
+        if (cache.size() >= MAX_ENTRIES) {
+            cache.clear();
+        }
+        if (!key.columns().isEmpty()) {
+            cache.put(name, new Entry(key, generation, Deadline.in(LIFETIME_MILLIS)));
+        }
+        return key;
+    }
+
+    /** Records that the connection has run a statement that may have changed the schema. */
+    public void schemaChanged(boolean inTransaction) {
+        entries = inTransaction ? new ConcurrentHashMap<>() : SHARED;
+        GENERATION.incrementAndGet();
+    }
+
+    public void transactionEnded() {
+        if (entries != SHARED) {
+            schemaChanged(false);
+        }
+    }
+
+    /** Records a rollback to a savepoint, which may have undone a schema change. */
+    public void partlyRolledBack() {
+        if (entries != SHARED) {
+            schemaChanged(true);
+        }
+    }
+}

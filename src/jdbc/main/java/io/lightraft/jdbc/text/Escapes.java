@@ -1,0 +1,100 @@
+package io.lightraft.jdbc.text;
+
+import io.lightraft.jdbc.base.Unsupported;
+import io.lightraft.jdbc.text.Tokens.Range;
+import io.lightraft.jdbc.value.DateTimes;
+import java.sql.Date;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.sql.Time;
+import java.sql.Timestamp;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.List;
+
+/** Translates JDBC's escape syntax, such as <code>{d '2026-12-22'}</code>, to SQLite's SQL. */
+public final class Escapes {
+
+    private Escapes() {}
+
+    /** Returns the SQL without escapes. Dates and times are written as {@code moments} writes parameters. */
+    public static String translate(String sql, DateTimes moments) throws SQLException {
+        if (sql.indexOf('{') < 0) {
+            return sql;
+        }
+        Tokens tokens = new Tokens(sql);
+        // Inner escapes close first. SQLite reports braces that don't match.
+        for (int close = 0; close < tokens.size(); close++) {
+            int open = tokens.partner(close);
+            if (tokens.is(close, "}") && open >= 0) {
+                translate(tokens, open, close, moments);
+            }
+        }
+        return tokens.output();
+    }
+
+    private static void translate(Tokens tokens, int open, int close, DateTimes moments) throws SQLException {
+        switch (tokens.word(open + 1)) {
+            case "D", "T", "TS" -> literal(tokens, open, close, moments);
+            case "FN" -> tokens.replace(open, close, function(tokens, open + 2, close));
+            case "OJ" -> tokens.replace(open, close, tokens.output(new Range(open + 2, close - 1)));
+            case "ESCAPE", "LIMIT" -> tokens.replace(open, close, tokens.output(new Range(open + 1, close - 1)));
+            case "CALL", "?" -> throw Unsupported.because("SQLite has no stored procedures.");
+            default -> throw invalid(tokens, open, close);
+        }
+    }
+
+    private static SQLException invalid(Tokens tokens, int open, int close) {
+        return new SQLSyntaxErrorException("Invalid JDBC escape: " + tokens.output(new Range(open, close)), "42000");
+    }
+
+    private static void literal(Tokens tokens, int open, int close, DateTimes moments) throws SQLException {
+        if (close != open + 3 || !tokens.word(open + 2).startsWith("'")) {
+            throw invalid(tokens, open, close);
+        }
+        Object value = moments.write(parse(tokens.word(open + 1), tokens.name(open + 2)), null);
+        if (!(value instanceof String text)) {
+            tokens.replace(open, close, "(" + value + ")");
+            return;
+        }
+        String shortest = "'" + text.replaceFirst("\\.000$", "") + "'";
+        tokens.replace(open, close, shortest);
+        if (text.endsWith(".000")) {
+            Comparisons.rewriteTime(tokens, new Range(open, close), shortest, "'" + text + "'");
+        }
+    }
+
+    private static Object parse(String kind, String text) throws SQLException {
+        try {
+            // java.sql's own parsers would turn February 30 into a day in March.
+            String[] parts = text.strip().split(" ", 2);
+            return switch (kind) {
+                case "D" -> Date.valueOf(LocalDate.parse(text));
+                case "T" -> Time.valueOf(LocalTime.parse(text));
+                default ->
+                    Timestamp.valueOf(
+                            LocalDate.parse(parts[0]).atTime(LocalTime.parse(parts.length > 1 ? parts[1] : "")));
+            };
+        } catch (DateTimeException e) {
+            throw new SQLDataException(
+                    "Invalid date or time in a JDBC escape: '" + text + "'. Write yyyy-mm-dd and hh:mm:ss.",
+                    "22007",
+                    e);
+        }
+    }
+
+    private static String function(Tokens tokens, int name, int close) throws SQLException {
+        boolean hasArguments = tokens.is(name + 1, "(");
+        if ((hasArguments ? tokens.skip(name + 1) : name + 1) != close) {
+            throw invalid(tokens, name - 2, close);
+        }
+        String separator = tokens.is(name, "POSITION") ? "IN" : tokens.is(name, "EXTRACT") ? "FROM" : ",";
+        List<String> arguments = hasArguments
+                ? tokens.split(name + 1, separator).stream().map(tokens::output).toList()
+                : List.of();
+        String translated = EscapeFunctions.translate(tokens.word(name), arguments);
+        return translated != null ? translated : tokens.output(new Range(name, close - 1));
+    }
+}

@@ -1,0 +1,122 @@
+package io.lightraft.jdbc.text;
+
+import io.lightraft.jdbc.text.Tokens.Range;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the identity columns of other databases in CREATE TABLE. SQLite would take {@code BIGINT AUTO_INCREMENT}
+ * or {@code SERIAL} for the name of a type, and store NULL ids.
+ */
+public final class IdentityColumns {
+
+    private static final String[] CONSTRAINTS = {
+        "CONSTRAINT", "PRIMARY", "NOT", "NULL", "UNIQUE", "CHECK", "DEFAULT", "COLLATE", "REFERENCES", "GENERATED", "AS"
+    };
+
+    private final Tokens tokens;
+    private final List<Range> definitions;
+
+    private IdentityColumns(Tokens tokens, int open) {
+        this.tokens = tokens;
+        definitions = tokens.split(open, ",");
+    }
+
+    /**
+     * Returns one statement with its identity column as {@code INTEGER PRIMARY KEY AUTOINCREMENT}.
+     *
+     * @throws SQLException if SQLite can't generate the column's values
+     */
+    public static String translate(String statement) throws SQLException {
+        SqlScanner scanner = new SqlScanner(statement);
+        if (!scanner.next() || !scanner.word().equals("CREATE")) {
+            return statement;
+        }
+        Tokens tokens = new Tokens(statement);
+        int open = tokens.find(0, tokens.size(), "(", "AS");
+        boolean isTable = tokens.is(tokens.is(1, "TEMP", "TEMPORARY") ? 2 : 1, "TABLE") && tokens.is(open, "(");
+        if (isTable && tokens.find(open, tokens.size(), "WITHOUT") < 0) {
+            IdentityColumns table = new IdentityColumns(tokens, open);
+            for (Range definition : table.definitions) {
+                table.translate(definition);
+            }
+        }
+        return tokens.output();
+    }
+
+    private void translate(Range column) throws SQLException {
+        Range marker = marker(column);
+        if (marker == null) {
+            return;
+        }
+        String name = tokens.name(column.first());
+        int endOfKey = endOfPrimaryKey(column);
+        if (endOfKey < 0) {
+            int not = find(column, "NOT");
+            if (not >= 0 && tokens.is(not + 1, "NULL")) {
+                return; // the program has to supply the values, and is told if it doesn't
+            }
+            throw refused(name, "it is not the table's only primary key column");
+        }
+        for (int i = marker.first(); i <= marker.last(); i++) {
+            if (tokens.word(i).matches("\\d+|-") && !tokens.is(i, "1")) {
+                throw refused(name, "ids start at 1 and grow by 1");
+            }
+        }
+        int constraint = tokens.find(column.first() + 1, column.last() + 1, CONSTRAINTS);
+        tokens.replace(marker.first(), marker.last(), "");
+        tokens.replace(column.first() + 1, constraint < 0 ? column.last() : constraint - 1, "");
+        tokens.append(column.first(), " INTEGER");
+        if (!tokens.is(endOfKey + 1, "AUTOINCREMENT")) {
+            tokens.append(endOfKey, " AUTOINCREMENT");
+        }
+    }
+
+    private static SQLException refused(String column, String reason) {
+        return new SQLSyntaxErrorException(
+                "SQLite can't generate values for column " + column + ": " + reason
+                        + ". Declare it INTEGER PRIMARY KEY, or give it a plain type and supply the values.",
+                "42000");
+    }
+
+    private int find(Range definition, String... words) {
+        return tokens.find(definition.first() + 1, definition.last() + 1, words);
+    }
+
+    /** Returns the words that make a column an identity column, or null. */
+    private @Nullable Range marker(Range column) {
+        int type = column.first() + 1;
+        if (tokens.is(column.first(), CONSTRAINTS) || type > column.last()) {
+            return null;
+        } else if (tokens.is(type, "SERIAL", "BIGSERIAL", "SMALLSERIAL", "SERIAL4", "SERIAL8")) {
+            return new Range(type, type);
+        }
+        int word = find(column, "AUTO_INCREMENT", "IDENTITY");
+        if (word < 0 || tokens.is(word - 1, "REFERENCES", "CONSTRAINT", "DEFAULT", "COLLATE")) {
+            return null;
+        }
+        int generated = tokens.is(word - 1, "AS") ? find(column, "GENERATED") : -1;
+        return new Range(generated < 0 ? word : generated, tokens.is(word + 1, "(") ? tokens.skip(word + 1) - 1 : word);
+    }
+
+    /** Returns the token that AUTOINCREMENT has to follow, or -1 if the column is not the whole primary key. */
+    private int endOfPrimaryKey(Range column) {
+        int primary = find(column, "PRIMARY");
+        if (primary >= 0) {
+            int end = tokens.is(primary + 2, "ASC", "DESC") ? primary + 2 : primary + 1;
+            return tokens.is(end + 1, "ON") ? end + 3 : end;
+        }
+        for (Range definition : definitions) {
+            int open = tokens.find(definition.first(), definition.last(), "PRIMARY") + 2;
+            if (open > definition.first()
+                    && tokens.is(open, "(")
+                    && tokens.split(open, ",").size() == 1
+                    && tokens.name(open + 1).equalsIgnoreCase(tokens.name(column.first()))) {
+                return tokens.partner(open) - (tokens.is(tokens.partner(open) - 1, "AUTOINCREMENT") ? 2 : 1);
+            }
+        }
+        return -1;
+    }
+}

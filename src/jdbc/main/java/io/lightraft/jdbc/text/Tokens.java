@@ -1,0 +1,204 @@
+package io.lightraft.jdbc.text;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The tokens of a statement, for rewriting it. Edits change the output, but not the words and brackets that were found.
+ * The output numbers all parameters, so that an edit may repeat or reorder them.
+ */
+final class Tokens {
+
+    private static final Set<String> LONG_OPERATORS =
+            Set.of("<=", ">=", "<>", "!=", "==", "<<", ">>", "||", "->", "->>");
+    private static final Map<String, String> CLOSERS = Map.of("(", ")", "{", "}", "CASE", "END");
+
+    private static final class Token {
+        String word = "";
+        String name = "";
+        String spaceBefore = "";
+        String output = "";
+        String suffix = "";
+        boolean edited;
+        int end;
+        int parameter;
+        int parent;
+        int partner = -1;
+    }
+
+    private static final Token NONE = new Token();
+
+    private final List<Token> tokens = new ArrayList<>();
+    private final Map<String, Integer> namedParameters = new HashMap<>();
+    private final String sql;
+    private int parameters;
+
+    Tokens(String sql) {
+        this.sql = sql;
+        SqlScanner scanner = new SqlScanner(sql);
+        int open = -1;
+        while (scanner.next()) {
+            Token last = get(size() - 1);
+            String text = scanner.text();
+            String space = sql.substring(last.end, scanner.end() - text.length());
+            if (space.isEmpty() && text.length() == 1 && LONG_OPERATORS.contains(last.word + text)) {
+                last.word += text;
+                last.output = last.word;
+                last.end++;
+                continue;
+            }
+            Token token = new Token();
+            token.word = scanner.word();
+            token.name = scanner.name();
+            token.spaceBefore = space;
+            token.end = scanner.end();
+            token.parameter = scanner.isParameter() ? number(text) : 0;
+            token.output = token.parameter == 0 ? text : "?" + token.parameter;
+            if (token.word.equals(CLOSERS.get(word(open)))) {
+                token.partner = open;
+                get(open).partner = size();
+                open = parent(open);
+            }
+            token.parent = open;
+            open = CLOSERS.containsKey(token.word) ? size() : open;
+            tokens.add(token);
+        }
+    }
+
+    private int number(String parameter) {
+        if (parameter.equals("?")) {
+            return ++parameters;
+        } else if (parameter.matches("\\?[0-9]{1,6}")) {
+            int number = Integer.parseInt(parameter.substring(1));
+            parameters = Math.max(parameters, number);
+            return number;
+        }
+        return parameter.length() == 1 ? 0 : namedParameters.computeIfAbsent(parameter, name -> ++parameters);
+    }
+
+    private Token get(int index) {
+        return index < 0 || index >= size() ? NONE : tokens.get(index);
+    }
+
+    int size() {
+        return tokens.size();
+    }
+
+    /** Returns the token in upper case, or "" if the index is out of range. */
+    String word(int index) {
+        return get(index).word;
+    }
+
+    boolean is(int index, String... words) {
+        String word = word(index);
+        for (String candidate : words) {
+            if (word.equals(candidate)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the token without its quotes. */
+    String name(int index) {
+        return get(index).name;
+    }
+
+    /** Returns the position in the original SQL just after the token. */
+    int end(int index) {
+        return get(index).end;
+    }
+
+    /** Returns the number of the parameter, from 1, or 0 if the token is none. */
+    int parameter(int index) {
+        return get(index).parameter;
+    }
+
+    /** Returns the opening parenthesis, brace or CASE that encloses the token, or -1. */
+    int parent(int index) {
+        return tokens.get(index).parent;
+    }
+
+    /** Returns the bracket that matches this one, or -1. CASE and END count as brackets. */
+    int partner(int index) {
+        return get(index).partner;
+    }
+
+    /** Returns the index after the token, or after its group if it opens one. */
+    int skip(int index) {
+        return Math.max(index, partner(index)) + 1;
+    }
+
+    /** Returns the first of these words from {@code from} to before {@code to}, outside brackets, or -1. */
+    int find(int from, int to, String... words) {
+        for (int i = from; i < to; i = skip(i)) {
+            if (is(i, words)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** The tokens from {@code first} to {@code last}, inclusive. */
+    record Range(int first, int last) {}
+
+    /** Splits what is between an opening parenthesis and its partner. */
+    List<Range> split(int open, String... separators) {
+        List<Range> parts = new ArrayList<>();
+        int close = partner(open);
+        for (int from = open + 1; from < close; ) {
+            int separator = find(from, close, separators);
+            int end = separator < 0 ? close : separator;
+            parts.add(new Range(from, end - 1));
+            from = end + 1;
+        }
+        return parts;
+    }
+
+    void replace(int index, String text) {
+        replace(index, index, text);
+    }
+
+    void replace(int first, int last, String text) {
+        for (int i = first; i <= last; i++) {
+            Token token = tokens.get(i);
+            token.edited = true;
+            token.output = i == first ? text : "";
+            token.spaceBefore = i > first ? "" : token.spaceBefore.isEmpty() && i > 0 ? " " : token.spaceBefore;
+            token.suffix = i < last ? "" : token.suffix;
+        }
+        if (last + 1 < size() && get(last + 1).spaceBefore.isEmpty() && !is(last + 1, ")", ",")) {
+            tokens.get(last + 1).spaceBefore = " ";
+        }
+    }
+
+    /** Adds text after a token. It stays if the token is replaced later. */
+    void append(int index, String text) {
+        Token token = tokens.get(index);
+        token.edited = true;
+        token.suffix = text + token.suffix;
+    }
+
+    boolean isEdited(int index) {
+        return get(index).edited;
+    }
+
+    String output(Range range) {
+        StringBuilder output = new StringBuilder();
+        for (int i = range.first; i <= range.last; i++) {
+            Token token = tokens.get(i);
+            output.append(i == range.first ? "" : token.spaceBefore)
+                    .append(token.output)
+                    .append(token.suffix);
+        }
+        return output.toString();
+    }
+
+    /** Returns the rewritten SQL, or the original if nothing was edited. */
+    String output() {
+        return tokens.stream().anyMatch(token -> token.edited) ? output(new Range(0, size() - 1)) : sql;
+    }
+}

@@ -1,0 +1,77 @@
+package io.lightraft.jdbc.value;
+
+import java.math.BigDecimal;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts a parameter to the SQL type that the program named, if that keeps its value. Otherwise it stays as it is or
+ * is refused. The type is often a framework's guess: SQLite counts INTERVAL and POINT as integer types.
+ */
+public final class TargetTypes {
+
+    private TargetTypes() {}
+
+    /** Returns the value to send for a constant from {@link Types}. */
+    public static @Nullable Object convert(@Nullable Object value, int type) throws SQLException {
+        if (value == null) {
+            return null;
+        }
+        return switch (type) {
+            case Types.BIT, Types.BOOLEAN -> value instanceof String text ? truth(text) : value;
+            case Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT -> integer(value);
+            case Types.REAL, Types.FLOAT, Types.DOUBLE -> real(value);
+            case Types.DECIMAL, Types.NUMERIC -> {
+                BigDecimal number = value instanceof String ? number(value) : null;
+                yield number != null && number.toString().equals(value) ? number : value;
+            }
+            case Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.NCHAR, Types.NVARCHAR, Types.LONGNVARCHAR ->
+                value instanceof Number || value instanceof Boolean ? value.toString() : value;
+            default -> value;
+        };
+    }
+
+    private static Object truth(String text) throws SQLException {
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
+            case "1", "true", "t", "yes", "y", "on" -> true;
+            case "0", "false", "f", "no", "n", "off" -> false;
+            default -> throw new SQLDataException("'" + text + "' is not a boolean. Pass true or false.", "22018");
+        };
+    }
+
+    private static Object integer(Object value) throws SQLException {
+        Object stored = value instanceof Double || value instanceof Float
+                ? (Object) ((Number) value).doubleValue()
+                : value.toString();
+        BigDecimal number = number(value);
+        if (number == null && !Values.isNumber(value.toString())) {
+            return value;
+        }
+        long whole = Values.integer(stored, Long.MIN_VALUE, Long.MAX_VALUE);
+        return number != null && number.stripTrailingZeros().scale() <= 0 ? (Object) whole : value;
+    }
+
+    private static Object real(Object value) throws SQLException {
+        BigDecimal number = value instanceof String text ? Values.decimal(text.strip()) : number(value);
+        if (number == null || value instanceof Double) {
+            return value;
+        }
+        double real = number.doubleValue();
+        boolean exact = Double.isFinite(real) && BigDecimal.valueOf(real).compareTo(number) == 0;
+        return exact ? (Object) real : value;
+    }
+
+    /** Returns null unless the value is a finite number, or the text of one. */
+    private static @Nullable BigDecimal number(Object value) {
+        try {
+            return value instanceof Number || value instanceof String
+                    ? new BigDecimal(value.toString().strip())
+                    : null;
+        } catch (NumberFormatException e) {
+            return null;
+        }
+    }
+}
