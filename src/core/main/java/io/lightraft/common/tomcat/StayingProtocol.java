@@ -1,5 +1,6 @@
 package io.lightraft.common.tomcat;
 
+import io.lightraft.common.RepeatedTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -76,6 +77,14 @@ public final class StayingProtocol extends Http11NioProtocol {
         private volatile int stayMillis = DEFAULT_STAY_MILLIS;
         private volatile boolean lingering;
         private volatile BiConsumer<String, IOException> failedHandshakes = (client, failure) -> {};
+
+        @Override
+        public void startInternal() throws Exception {
+            super.startInternal();
+            // The task ends with Tomcat's executor.
+            int pause = IdleConnections.POLL_MILLIS;
+            RepeatedTask.start(getUtilityExecutor(), new IdleConnections(this), pause, pause);
+        }
 
         /** Creates the threads as Tomcat does, with a larger stack. */
         @Override

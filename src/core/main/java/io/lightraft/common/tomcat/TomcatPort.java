@@ -4,10 +4,14 @@ import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletRegistration;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.catalina.LifecycleException;
 import org.apache.catalina.LifecycleState;
@@ -31,6 +35,8 @@ public final class TomcatPort implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TomcatPort.class);
     private static final int KEEP_ALIVE_MILLIS = 60_000;
     private static final int MAX_CONNECTIONS = 8192;
+    private static final int BACKLOG = 1024;
+    private static final Pattern OPEN_FILES = Pattern.compile("Max open files +(\\d+)");
     private static final int POLL_MILLIS = 50;
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -59,8 +65,10 @@ public final class TomcatPort implements AutoCloseable {
         tomcat.getEngine().setName(name);
         ((StandardServer) tomcat.getServer()).setUtilityThreadsAsDaemon(true); // or a batch job would never exit
         protocol.setAddress(InetAddress.getByName(host));
-        protocol.setMaxConnections(
-                (int) Math.min(MAX_CONNECTIONS, Runtime.getRuntime().maxMemory() / heapBytesPerConnection));
+        long fitInHeap = Runtime.getRuntime().maxMemory() / heapBytesPerConnection;
+        // The log and the database must always be able to open a file.
+        protocol.setMaxConnections((int) Math.min(MAX_CONNECTIONS, Math.min(fitInHeap, maxOpenFiles() / 4)));
+        protocol.setAcceptCount(BACKLOG);
         // A client may keep its connection for as long as it likes; the default hangs up after 100 requests.
         protocol.setMaxKeepAliveRequests(-1);
         protocol.setKeepAliveTimeout(KEEP_ALIVE_MILLIS);
@@ -82,6 +90,16 @@ public final class TomcatPort implements AutoCloseable {
         sessions.setPathname(null);
         sessions.setSessionIdGenerator(new NoSessions());
         context.setManager(sessions);
+    }
+
+    /** Returns how many files this process may open, where the system tells. */
+    private static long maxOpenFiles() {
+        try {
+            Matcher limit = OPEN_FILES.matcher(Files.readString(Path.of("/proc/self/limits")));
+            return limit.find() ? Long.parseLong(limit.group(1)) : Long.MAX_VALUE;
+        } catch (IOException e) {
+            return Long.MAX_VALUE;
+        }
     }
 
     /**
