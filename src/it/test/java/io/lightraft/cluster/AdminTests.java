@@ -334,7 +334,7 @@ class AdminTests {
         int leader = cluster.awaitLeader();
         refuse(0, "GET", "nothing", "", 404, "GET /admin/members");
         refuse(0, "PUT", "members", "", 404, "no PUT /admin/members");
-        refuse(0, "POST", "leader", "{", 400, "not JSON");
+        refuse(0, "POST", "leader", "{", 400, "not JSON at line 1, column 2: Unexpected end-of-input");
         refuse(0, "POST", "leader", "[1]", 400, "JSON object");
         refuse(0, "POST", "leader", "{\"nodeId\":1,\"nodeId\":2}", 400, "Duplicate");
         refuse(0, "POST", "leader", "{\"node\":1}", 400, "nodeId");

@@ -433,6 +433,15 @@ class HranaTests {
     }
 
     @Test
+    void saysWhereAndWhyJsonIsInvalid() throws Exception {
+        for (String path : List.of("/v2/pipeline", "/v3/pipeline", "/v3/cursor")) {
+            HttpSql.Reply reply = cluster.http(0).post(path, "{\"baton\": null,\n \"requests\": [}");
+            assertThat(reply.status()).isEqualTo(400);
+            assertThat(reply.json().get("message").asString()).contains("line 2, column 15", "'}'");
+        }
+    }
+
+    @Test
     void aRequestThatMakesNoSenseIsRefusedAsAWhole() throws Exception {
         HttpSql http = cluster.http(0);
         String insert = "{\"type\": \"execute\", \"stmt\": {\"sql\": \"INSERT INTO " + t + "(v) VALUES('no')\"}}";

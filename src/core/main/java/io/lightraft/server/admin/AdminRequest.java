@@ -2,6 +2,7 @@ package io.lightraft.server.admin;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.server.DurationText;
+import io.lightraft.server.JsonErrors;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,7 @@ record AdminRequest(ServerRequest request) {
                 return json;
             }
         } catch (JacksonException e) {
-            throw Problem.badRequest("the body is not JSON: " + e.getOriginalMessage());
+            throw Problem.badRequest("the body is not JSON" + JsonErrors.positionAndCause(e));
         }
         throw Problem.badRequest("the body must be a JSON object, as {\"nodeId\":1}.");
     }

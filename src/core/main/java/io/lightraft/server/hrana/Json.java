@@ -1,5 +1,6 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.server.JsonErrors;
 import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.command.Column;
 import java.io.OutputStream;
@@ -15,6 +16,7 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -80,6 +82,9 @@ final class Json {
             }
             throw invalid("the body is null");
         } catch (JacksonException e) {
+            if (e instanceof StreamReadException || e.getCause() instanceof StreamReadException) {
+                throw invalid("invalid JSON body" + JsonErrors.positionAndCause(e));
+            }
             throw invalid(
                     e.getCause() instanceof IllegalArgumentException ours
                             ? String.valueOf(ours.getMessage())

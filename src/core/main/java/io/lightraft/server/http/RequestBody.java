@@ -1,6 +1,7 @@
 package io.lightraft.server.http;
 
 import io.lightraft.server.BodyReader;
+import io.lightraft.server.JsonErrors;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.sql.command.Statement;
 import jakarta.servlet.http.HttpServletRequest;
@@ -35,7 +36,7 @@ final class RequestBody {
     /** The memory that a statement and its result take besides the text. It matters for 100,000 short statements. */
     private static final int BYTES_PER_STATEMENT = 32;
 
-    private static final String AS_IN = ": send an array of statements, such as [\"SELECT 1\"]";
+    private static final String ADVICE = "Send an array of statements, such as [\"SELECT 1\"]";
 
     private static final HexFormat HEX = HexFormat.of();
     private static final Pattern BLOB_LITERAL = Pattern.compile("\\s*[xX]'([0-9a-fA-F]*+)'\\s*");
@@ -123,7 +124,7 @@ final class RequestBody {
         try {
             tree = json.readValue(body, Object.class);
         } catch (JacksonException e) {
-            throw HttpError.badRequest("invalid JSON body" + AS_IN);
+            throw HttpError.badRequest("invalid JSON body" + JsonErrors.positionAndCause(e) + ". " + ADVICE);
         }
         if (!(tree instanceof List<?> elements)) {
             throw invalidRequest();
@@ -196,7 +197,7 @@ final class RequestBody {
     }
 
     private static HttpError invalidRequest() {
-        return HttpError.badRequest("invalid request" + AS_IN);
+        return HttpError.badRequest("invalid request: send an array of statements, such as [\"SELECT 1\"]");
     }
 
     private static HttpError unsupported(String what) {

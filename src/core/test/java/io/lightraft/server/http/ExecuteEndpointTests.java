@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -183,9 +184,6 @@ class ExecuteEndpointTests extends HttpApiTestBase {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "[\"SELECT 1\"|invalid JSON body: send an array of statements, such as [\"SELECT 1\"]",
-                "``|invalid JSON body: send an array of statements, such as [\"SELECT 1\"]",
-                "[] []|invalid JSON body: send an array of statements, such as [\"SELECT 1\"]",
                 "{\"a\":1}|invalid request: send an array of statements, such as [\"SELECT 1\"]",
                 "null|invalid request: send an array of statements, such as [\"SELECT 1\"]",
                 "[[]]|invalid request: send an array of statements, such as [\"SELECT 1\"]",
@@ -202,6 +200,26 @@ class ExecuteEndpointTests extends HttpApiTestBase {
         assertThat(reply.status()).isEqualTo(400);
         assertThat(reply.body()).isEqualTo(message + "\n");
         assertThat(reply.header("Content-Type")).isEqualTo("text/plain;charset=utf-8");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ["SELECT 1"           | line 1, column 12 | end-of-input
+            [~"SELECT 1" "x"]     | line 2, column 12 | comma
+            [] []                 | line 1, column 4  | Trailing token
+            [NaN]                 | line 1, column    | NaN
+            [/* why */]           | line 1, column 2  | comment
+            ["a\\q"]            | line 1, column    | escape
+            """)
+    void saysWhereAndWhyJsonIsInvalid(String body, String position, String cause) throws IOException {
+        for (String path : List.of("/db/execute", "/db/query", "/db/request")) {
+            RawHttp.Reply reply = http.post(path, body.replace('~', '\n'));
+            assertThat(reply.status()).isEqualTo(400);
+            assertThat(reply.body())
+                    .startsWith("invalid JSON body at " + position)
+                    .contains(cause)
+                    .doesNotContain("Feature", "Source", "`");
+        }
     }
 
     @Test
