@@ -184,17 +184,18 @@ final class SqlEndpoints {
     }
 
     /**
-     * Returns the read level. The default is linearizable, unlike in rqlite; an unknown level is weak, as in rqlite.
+     * Returns the read level. It is linearizable by default and for an unknown level, unlike in rqlite.
      * {@code freshness_strict} promises that a local read is not behind the commits, so it makes the read linearizable.
      */
     private static ReadLevel level(QueryString query) {
         String asked = query.get("level");
-        ReadLevel level = asked == null || asked.isEmpty()
-                ? ReadLevel.LINEARIZABLE
-                : Arrays.stream(ReadLevel.values())
-                        .filter(known -> known.name().equalsIgnoreCase(asked))
-                        .findFirst()
-                        .orElse(ReadLevel.WEAK);
+        if (asked == null) {
+            return ReadLevel.LINEARIZABLE;
+        }
+        ReadLevel level = Arrays.stream(ReadLevel.values())
+                .filter(known -> known.name().equalsIgnoreCase(asked))
+                .findFirst()
+                .orElse(ReadLevel.LINEARIZABLE);
         boolean local = level == ReadLevel.NONE || level == ReadLevel.AUTO;
         return local && query.has("freshness_strict") ? ReadLevel.LINEARIZABLE : level;
     }

@@ -229,7 +229,7 @@ class QueryEndpointTests extends HttpApiTestBase {
         "level=Auto, AUTO",
         "level=linearizable, LINEARIZABLE",
         "level=strong, STRONG",
-        "level=nonsense, WEAK",
+        "level=linearisable, LINEARIZABLE",
         "level=strong&level=none, STRONG",
         "LEVEL=none, LINEARIZABLE",
         "level=none&freshness=1s&freshness_strict=false, LINEARIZABLE",
