@@ -365,5 +365,10 @@ async function route() {
 }
 
 addEventListener('hashchange', route)
+// Following the link would change the fragment, which names the page.
+document.querySelector('.skip').addEventListener('click', event => {
+  event.preventDefault()
+  document.querySelector('main').focus()
+})
 route()
 look()

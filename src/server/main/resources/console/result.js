@@ -74,10 +74,10 @@ function table(answer, took, next, name) {
 
 const plain = one => (one.type === 'null' ? null : one.type === 'blob' ? one.base64 : isNumber(one) ? numeral(one) : one.value)
 
-/** A spreadsheet takes what begins so for a formula. A number can't be one. */
+/** Keeps a spreadsheet from reading text as a formula, also where it splits cells at tabs or semicolons. */
 function csv({ columns, rows }) {
   const text = value => (/^[=+\-@\t\r]/.test(value) ? `'${value}` : value)
-  const quoted = value => (/[",\r\n]/.test(value) || value !== value.trim() ? `"${value.replaceAll('"', '""')}"` : value)
+  const quoted = value => (/[",;\t\r\n]/.test(value) || value !== value.trim() ? `"${value.replaceAll('"', '""')}"` : value)
   const cell = one => (one.type === 'null' ? '' : isNumber(one) ? plain(one) : quoted(text(plain(one))))
   return [columns.map(column => quoted(text(column.name))), ...rows.map(row => row.map(cell))].map(row => `${row.join(',')}\r\n`).join('')
 }

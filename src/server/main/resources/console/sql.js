@@ -102,7 +102,7 @@ export default async function sql(root) {
     const names = types => read(`SELECT m.name AS "table", c.name AS "column" FROM sqlite_schema m, pragma_table_info(m.name) c
       WHERE m.type IN (${types}) ORDER BY m.name`)
     const [columns] = await names(`'table', 'view'`).catch(() => names(`'table'`)) // a view whose table is gone has an error
-    const tables = {}
+    const tables = Object.create(null) // a table may be named constructor or __proto__
     columns.forEach(({ table, column }) => (tables[table] ??= []).push(column))
     editor.setOption('hintOptions', hintsOf(tables))
     return Object.keys(tables)

@@ -135,6 +135,35 @@ class ConsoleSqlTests extends ConsoleCluster {
     }
 
     @Test
+    void quotesCsvCellsThatASpreadsheetMaySplit() {
+        run("SELECT 'a' || char(9) || '=1+1' AS tab, 'a;=1+1' AS semicolon", "1 row");
+        browser.evaluate("navigator.clipboard.writeText = async text => { window.copied = text }");
+        browser.press("CSV");
+        assertThat(browser.evaluate("copied")).asString().contains("\"a\t=1+1\",\"a;=1+1\"");
+    }
+
+    @Test
+    void theSkipLinkMovesTheFocusAndStaysOnThePage() {
+        browser.evaluate("document.querySelector('.skip').click()");
+        assertThat(browser.evaluate("location.hash + ' ' + document.activeElement.id"))
+                .isEqualTo("#sql main");
+    }
+
+    @Test
+    void completesTablesThatAreNamedLikePropertiesOfJavaScript() {
+        run("CREATE TABLE constructor(a)", "Done");
+        run("CREATE TABLE __proto__(a)", "Done");
+        for (String table : List.of("constructor", "__proto__")) {
+            browser.write("SELECT * FROM " + table.substring(0, 7));
+            await().untilAsserted(() -> assertThat(browser.evaluate("(editor => (editor.execCommand('goDocEnd'),"
+                            + " editor.showHint(), document.querySelector('.CodeMirror-hints')?.textContent ?? ''))"
+                            + "(document.querySelector('.CodeMirror').CodeMirror)"))
+                    .asString()
+                    .contains(table));
+        }
+    }
+
+    @Test
     void aTransactionLastsUntilItsEnd() throws Exception {
         browser.write("CREATE TABLE IF NOT EXISTS tried(n)");
         browser.pressControlEnter();
