@@ -94,6 +94,9 @@ class EveryPragmaTests {
             StatementResult.Rows all = (StatementResult.Rows) plain.result(Statement.of("PRAGMA pragma_list"));
             for (List<?> row : all.rows()) {
                 String name = String.valueOf(row.get(0));
+                if (name.equals("incremental_vacuum")) {
+                    continue;
+                }
                 Statement pragma = Statement.of("PRAGMA " + name);
                 StatementResult here = run(pragma.sql());
                 assertThat(here).as(name).isNotInstanceOf(StatementResult.Failed.class);
@@ -107,6 +110,15 @@ class EveryPragmaTests {
                 }
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PRAGMA incremental_vacuum", "PRAGMA main.INCREMENTAL_VACUUM(100)"})
+    void refusesIncrementalVacuumAndNamesTheAlternative(String sql) throws IOException {
+        assertThat(run(sql))
+                .isInstanceOfSatisfying(
+                        StatementResult.Failed.class,
+                        failed -> assertThat(failed.message()).contains("/admin/vacuum"));
     }
 
     @Test

@@ -113,6 +113,12 @@ final class Pragmas {
             return SqlText.refused(
                     sql, "PRAGMA schema_version can't be set: SQLite keeps it itself, on each node; leave it out");
         }
+        if (name.equals("incremental_vacuum")) {
+            return SqlText.refused(
+                    sql,
+                    "PRAGMA incremental_vacuum is not supported. Free pages are reused by later writes; to shrink a"
+                            + " server's file, call POST /admin/vacuum on it");
+        }
         String answer = WITHOUT_EFFECT.get(name);
         if (answer != null) {
             return SqlText.of(answer, Kind.READ);
