@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,9 +47,19 @@ final class SchemaChecks {
      *
      * @param triggers the size that triggers add to a write, by lower-case table name
      * @param nodeDependentViews why writes can't use a view that came with a loaded file, by lower-case view name
+     * @param ordinary the tables found not to be shadow tables so far
      */
     private record Schema(
-            int version, RelationSizes sizes, Map<String, Double> triggers, Map<String, String> nodeDependentViews) {}
+            int version,
+            RelationSizes sizes,
+            Map<String, Double> triggers,
+            Map<String, String> nodeDependentViews,
+            Set<String> ordinary) {
+
+        Schema(int version, RelationSizes sizes, Map<String, Double> triggers, Map<String, String> views) {
+            this(version, sizes, triggers, views, ConcurrentHashMap.newKeySet());
+        }
+    }
 
     private static final Set<String> MAKE_WRITES = Set.of("TABLE", "TRIGGER");
 
@@ -62,14 +73,14 @@ final class SchemaChecks {
     /** Checks a statement against this node's schema. Returns it unchanged, or a refused copy with the reason. */
     ParsedStatement checked(RequestContext call, ParsedStatement statement) throws IOException {
         String complaint = complaint(call.session(), statement);
+        SqlHead head = statement.text().head();
+        Set<String> ordinary = schema.ordinary;
         // Within a transaction, the leader checks for writes to shadow tables.
-        if (complaint == null
-                && !call.session().isInTransaction()
-                && ShadowTables.isSuspect(statement.text().head())) {
+        if (complaint == null && !call.session().isInTransaction() && ShadowTables.needsCheck(head, ordinary)) {
             complaint = readers.read(
                             call,
                             reader -> Optional.ofNullable(ShadowTables.complaint(
-                                    reader.connection, statement.statement().sql())))
+                                    reader.connection, statement.statement().sql(), head, ordinary)))
                     .orElse(null);
         }
         return complaint == null ? statement : statement.refused(complaint);

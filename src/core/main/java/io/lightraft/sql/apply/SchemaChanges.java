@@ -68,15 +68,7 @@ final class SchemaChanges {
             return row == null ? null : complaint(row);
         }
         // A write to rows was checked before it became an entry, but on a node that may have lagged.
-        String table = head.table();
-        if (table == null || !ShadowTables.isSuspect(head) || !head.changesSchema() && ordinary.contains(table)) {
-            return null;
-        }
-        String complaint = ShadowTables.complaint(writer.connection(), sql);
-        if (complaint == null && !head.changesSchema()) {
-            ordinary.add(table);
-        }
-        return refusal(complaint);
+        return refusal(ShadowTables.complaint(writer.connection(), sql, head, ordinary));
     }
 
     /**

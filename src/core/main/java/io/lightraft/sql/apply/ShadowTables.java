@@ -42,6 +42,28 @@ public final class ShadowTables {
     }
 
     /**
+     * Checks a statement like {@link #complaint(Connection, String)}, but looks each table up only once.
+     *
+     * @param ordinary the tables known not to be shadow tables, to which this adds. Clear it when the schema changes
+     */
+    public static @Nullable String complaint(Connection connection, String sql, SqlHead head, Set<String> ordinary)
+            throws SQLException {
+        if (!needsCheck(head, ordinary)) {
+            return null;
+        }
+        String complaint = complaint(connection, sql);
+        if (complaint == null && !head.changesSchema()) {
+            ordinary.add(head.table());
+        }
+        return complaint;
+    }
+
+    /** Whether {@link #complaint(Connection, String, SqlHead, Set)} would have to ask SQLite. */
+    public static boolean needsCheck(SqlHead head, Set<String> ordinary) {
+        return isSuspect(head) && (head.changesSchema() || !ordinary.contains(head.table()));
+    }
+
+    /**
      * Checks a statement that is about to write. Returns an error message if it touches a shadow table, or else null.
      */
     public static @Nullable String complaint(Connection connection, String sql) throws SQLException {
