@@ -1,6 +1,8 @@
 package io.lightraft.sql;
 
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.Description;
+import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
@@ -8,6 +10,7 @@ import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -32,6 +35,51 @@ public interface SqlEngine {
      */
     void runQueued(Session session, Collection<QueuedStatement> queue, ReadOptions options, ResultSink sink)
             throws IOException;
+
+    /**
+     * Runs statements one after the other. Stops after a failure if {@code stopAtFailure} is set, if it is {@linkplain
+     * SqlErrors#isOfLightraft not SQLite's}, or if it ended an open transaction.
+     */
+    default void runAll(
+            Session session, List<Statement> statements, ReadOptions options, boolean stopAtFailure, ResultSink sink)
+            throws IOException {
+        List<Integer> failures = new ArrayList<>();
+        ResultSink watched = new ForwardingSink() {
+            @Override
+            protected ResultSink target() {
+                return sink;
+            }
+
+            @Override
+            public void failed(int code, String message) throws IOException {
+                failures.add(code);
+                super.failed(code, message);
+            }
+        };
+        for (Statement statement : statements) {
+            boolean wasOpen = session.isInTransaction();
+            failures.clear();
+            run(session, statement, options, watched);
+            boolean stops = stopAtFailure || wasOpen && !session.isInTransaction();
+            if (failures.stream().anyMatch(code -> stops || SqlErrors.isOfLightraft(code))) {
+                return;
+            }
+        }
+    }
+
+    /** Cancels the session's running statement, if any. May be called by any thread. */
+    default void cancel(Session session) {
+        session.cancel();
+    }
+
+    /** Parses and describes one statement. */
+    default Description describe(Session session, Statement statement, ReadOptions options) throws IOException {
+        List<ParsedStatement> parsed = ParsedStatement.parse(statement);
+        if (parsed.size() != 1) {
+            throw new ReplicaException.Rejected("expected one statement to describe, but got " + parsed.size());
+        }
+        return describe(session, parsed.get(0), options);
+    }
 
     /**
      * Describes one statement without running it, within the session's transaction if one is open.
