@@ -1,7 +1,9 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.Deadline;
+import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
@@ -13,12 +15,12 @@ import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.LongTexts;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.connection.PreparedStatements;
+import io.lightraft.sql.connection.QueryMemory;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.function.DateFunctions;
 import io.lightraft.sql.function.OverridingFunction;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -55,7 +57,14 @@ final class ReadConnection extends ProgressHandler {
     /** The longest statement that stays prepared. Longer ones are rarely sent twice, and take a lot of memory. */
     private static final int MAX_KEPT_CHARS = 4_000;
 
-    private final Path file;
+    /** How long after its deadline a query in the background is given up. */
+    private static final Duration INTERRUPT_TIME = Duration.ofMillis(200);
+
+    private final SqliteStateMachine machine;
+    private final StuckReaders stuck;
+    /** Which version of the database file this is; see {@link ReaderPool#resume}. */
+    final int fileNumber;
+
     final SQLiteConnection connection;
     /** The limits that the connection was opened with. */
     final ClusterLimits limits;
@@ -64,6 +73,7 @@ final class ReadConnection extends ProgressHandler {
     private final PreparedStatements prepared;
     private final DateFunctions dates;
     private final LongTexts texts;
+    private final QueryGuard guard;
     private volatile String whyEnded = TIMED_OUT;
     /** Since when the reader has waited for its client to take a row or send a statement; 0 if it isn't waiting. */
     private volatile long rowSentNanos;
@@ -75,14 +85,24 @@ final class ReadConnection extends ProgressHandler {
     private @Nullable Session session;
     private Settings ofSession = Settings.NONE;
 
-    ReadConnection(Path file, ClusterLimits limits) throws SQLException {
-        this(file, limits, SqliteConnections.openReader(file, limits));
-    }
+    /** The native memory of the process when the watchdog first saw the current request. */
+    private volatile long memoryAtStart = QueryMemory.UNKNOWN;
 
-    private ReadConnection(Path file, ClusterLimits limits, SQLiteConnection connection) throws SQLException {
-        this.file = file;
-        this.limits = limits;
-        this.connection = connection;
+    /** @param checks whether it is for integrity checks; see {@link SqliteConnections#openChecker} */
+    ReadConnection(SqliteStateMachine machine, int fileNumber, StuckReaders stuck, boolean checks) throws SQLException {
+        this.machine = machine;
+        this.fileNumber = fileNumber;
+        this.stuck = stuck;
+        limits = machine.limits();
+        machine.openingLock().lock();
+        try {
+            connection = checks
+                    ? SqliteConnections.openChecker(machine.file(), limits)
+                    : SqliteConnections.openReader(machine.file(), limits);
+        } finally {
+            machine.openingLock().unlock();
+        }
+        guard = new QueryGuard(connection, limits, stuck);
         settings = new ConnectionSettings(connection);
         prepared = new PreparedStatements(connection);
         try {
@@ -106,12 +126,51 @@ final class ReadConnection extends ProgressHandler {
     /** Interrupts the running statement once the deadline has passed. */
     @Override
     protected int progress() {
-        return deadline.hasPassed() ? 1 : 0;
+        return isOverdue() ? 1 : 0;
+    }
+
+    private boolean isOverdue() {
+        return isAbandoned() || deadline.hasPassed();
+    }
+
+    /**
+     * Interrupts SQLite if the deadline has passed. The progress handler alone is too slow when instructions work on
+     * long values. Must not be called while the connection is being closed.
+     */
+    void enforceDeadline() {
+        try {
+            if (isOverdue()) {
+                connection.getDatabase().interrupt();
+            }
+        } catch (SQLException e) {
+            log.debug("A reader can't be interrupted", e);
+        }
+    }
+
+    /** Whether the reader is within its time, and not waiting for its client. */
+    boolean isWorking() {
+        return rowSentNanos == 0 && !isOverdue();
+    }
+
+    /** Returns how much the process has grown since this was first called for the current request. */
+    long memoryGrowth(long nativeBytes) {
+        long start = memoryAtStart;
+        if (start == QueryMemory.UNKNOWN) {
+            memoryAtStart = nativeBytes;
+            return 0;
+        }
+        return nativeBytes - start;
+    }
+
+    /** Tells the reader the {@linkplain ReaderPool#generation generation} of the schema that it is about to read. */
+    void useSchema(int generation) {
+        guard.costs.useSchema(generation);
     }
 
     /** Sets how long the statements may run, counted from now. */
     void setWorkLimit(Duration work) {
         rowSentNanos = 0;
+        memoryAtStart = QueryMemory.UNKNOWN;
         whyEnded = TIMED_OUT;
         deadline = Deadline.in(work);
     }
@@ -121,7 +180,9 @@ final class ReadConnection extends ProgressHandler {
      * others are waiting for a reader.
      */
     void markIdle(Duration idle) {
-        whyEnded = "it was idle for more than " + idle.toMillis() + " ms";
+        whyEnded = isAbandoned()
+                ? "its last query could not be interrupted"
+                : "it was idle for more than " + idle.toMillis() + " ms";
         rowSentNanos = System.nanoTime();
         deadline = Deadline.in(idle);
     }
@@ -151,7 +212,11 @@ final class ReadConnection extends ProgressHandler {
 
     /** Whether the deadline passed more than {@code timeout} ago, long enough for the reader's user to notice. */
     boolean isStuck(Duration timeout) {
-        return new Deadline(deadline.nanoTime() + timeout.toNanos()).hasPassed();
+        return isAbandoned() || new Deadline(deadline.nanoTime() + timeout.toNanos()).hasPassed();
+    }
+
+    boolean isAbandoned() {
+        return guard.isAbandoned();
     }
 
     /** Begins a read transaction for a session. The first statement that follows takes the snapshot. */
@@ -190,7 +255,12 @@ final class ReadConnection extends ProgressHandler {
     /** Runs one statement and streams its rows to the sink. */
     void read(Statement statement, ResultSink sink) throws IOException {
         try {
-            stream(statement, sink);
+            checkTime();
+            guard.run(
+                    statement.sql(),
+                    rows -> stream(statement, rows),
+                    new WatchedSink(sink),
+                    () -> isStuck(INTERRUPT_TIME));
         } catch (SQLException e) {
             fail(e, sink);
             return;
@@ -209,8 +279,33 @@ final class ReadConnection extends ProgressHandler {
         }
     }
 
+    /** Notes how long the client takes to accept each row. */
+    private final class WatchedSink extends ForwardingSink {
+
+        private final ResultSink client;
+
+        WatchedSink(ResultSink client) {
+            this.client = client;
+        }
+
+        @Override
+        protected ResultSink target() {
+            return client;
+        }
+
+        @Override
+        public void row(@Nullable Object[] values) throws IOException {
+            rowSentNanos = System.nanoTime();
+            try {
+                client.row(values);
+            } finally {
+                rowSentNanos = 0;
+            }
+        }
+    }
+
     private void fail(SQLException e, ResultSink sink) throws IOException {
-        if (deadline.hasPassed()) { // it was interrupted, or its connection was closed
+        if (isOverdue()) { // it was interrupted, or its connection was closed
             sink.failed(
                     SqlErrors.INTERRUPT,
                     session == null || !whyEnded.equals(TIMED_OUT)
@@ -234,7 +329,7 @@ final class ReadConnection extends ProgressHandler {
 
     /** Runs an integrity check on a separate connection that, unlike a reader, knows the CHECK constraints. */
     private void check(Statement statement, ResultSink sink) throws IOException, SQLException {
-        ReadConnection checker = new ReadConnection(file, limits, SqliteConnections.openChecker(file, limits));
+        ReadConnection checker = new ReadConnection(machine, fileNumber, stuck, true);
         try {
             setHandler(checker.connection, OPCODES, this); // it shares this reader's deadline
             checker.deadline = deadline;
@@ -247,7 +342,6 @@ final class ReadConnection extends ProgressHandler {
     }
 
     private void stream(Statement statement, ResultSink sink) throws IOException, SQLException {
-        checkTime();
         if (!mayBeKept(statement.sql())
                 && INTEGRITY_CHECK.matcher(statement.sql()).lookingAt()) {
             check(statement, sink);
@@ -299,16 +393,13 @@ final class ReadConnection extends ProgressHandler {
                     if (skip-- > 0) {
                         continue;
                     }
-                    rowSentNanos = System.nanoTime();
                     sink.row(row);
-                    rowSentNanos = 0;
                     rowsSent++;
                 }
             }
             query.clearParameters(); // they may be large
             keep = mayBeKept;
         } finally {
-            rowSentNanos = 0;
             if (!keep) {
                 prepared.forget(statement.sql());
             }
@@ -321,12 +412,21 @@ final class ReadConnection extends ProgressHandler {
     }
 
     private void checkTime() throws SQLException {
-        if (deadline.hasPassed()) {
+        if (isOverdue()) {
             throw new SQLException(TIMED_OUT);
         }
     }
 
-    void close() throws SQLException {
+    /** Closes the reader for good. Waits for SQLite if a statement is running. */
+    void discard() {
+        try {
+            close();
+        } catch (SQLException e) {
+            log.debug("A reader can't be closed", e);
+        }
+    }
+
+    private void close() throws SQLException {
         connection.close();
         dates.close();
     }

@@ -9,7 +9,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
-import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.QueryMemory;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.IdempotencyStore;
@@ -20,6 +20,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.springframework.dao.DataAccessException;
 
 /** A bounded number of connections that read the database file, opened as they are needed. Thread-safe. */
@@ -45,16 +47,20 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     /** How long the node's own queries may wait for a reader, and how long they may run. */
     private static final Duration INTERNAL_READ_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final int POLL_MILLIS = 200;
+    private static final int POLL_MILLIS = 50;
     private static final int CLOSE_TIMEOUT_SECONDS = 10;
-    private static final int SUSPEND_TIMEOUT_SECONDS = 30;
 
     private final SqliteStateMachine machine;
     private final int size;
     private final Semaphore free;
     private final Deque<ReadConnection> idle = new ArrayDeque<>();
     private final Set<ReadConnection> busy = new HashSet<>();
+    private final StuckReaders stuck;
+    private final LongSupplier memory;
     private final ScheduledThreadPoolExecutor clock;
+    /** How many permits {@link #suspend} has taken. */
+    private int suspended;
+
     /** The log's clock, as it was at {@link #clockReadNanos}. */
     private volatile long lastClockMillis;
 
@@ -71,8 +77,15 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
      * @param size how many reads may run at once
      */
     public ReaderPool(SqliteStateMachine machine, int size) {
+        this(machine, size, QueryMemory::nativeBytes);
+    }
+
+    /** @param memory measures the native memory of the process */
+    ReaderPool(SqliteStateMachine machine, int size, LongSupplier memory) {
+        this.memory = memory;
         this.machine = machine;
         this.size = size;
+        stuck = new StuckReaders(machine.file());
         // Not fair: with a fair semaphore, every read under load would wait for another thread to wake up.
         free = new Semaphore(size);
         clock = new ScheduledThreadPoolExecutor(1, task -> {
@@ -80,7 +93,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
             thread.setDaemon(true);
             return thread;
         });
-        RepeatedTask.start(clock, this::takeAway, POLL_MILLIS, POLL_MILLIS);
+        RepeatedTask.start(clock, this::watch, POLL_MILLIS, POLL_MILLIS);
         machine.addUser(this);
     }
 
@@ -91,6 +104,11 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     /** How many reads may run at once. */
     int size() {
         return size;
+    }
+
+    /** Returns how many queries are still running after their end, because SQLite can't interrupt them. */
+    public int stuckQueries() {
+        return stuck.count();
     }
 
     /** Returns a number that changes whenever the schema may have changed. */
@@ -239,11 +257,13 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         synchronized (this) {
             reader = idle.pollFirst();
         }
-        if (reader != null && !reader.limits.equals(limits())) {
-            discard(reader);
+        int fileNumber = fileReplacements.get();
+        if (reader != null && (reader.fileNumber != fileNumber || !reader.limits.equals(limits()))) {
+            reader.discard();
             reader = null;
         }
-        reader = reader != null ? reader : new ReadConnection(machine.file(), limits());
+        reader = reader != null ? reader : new ReadConnection(machine, fileNumber, stuck, false);
+        reader.useSchema(generation());
         reader.setWorkLimit(work);
         synchronized (this) {
             busy.add(reader);
@@ -256,78 +276,95 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
             if (!busy.remove(reader)) {
                 return; // it was taken away
             }
+            if (reader.isAbandoned()) {
+                reader.enforceDeadline();
+            }
         }
-        if (reader.end()) {
+        if (reader.isAbandoned()) {
+            stuck.add(reader);
+        } else if (reader.end()) {
             synchronized (this) {
                 idle.addFirst(reader);
             }
         } else {
-            discard(reader);
+            reader.discard();
         }
         free.release();
     }
 
+    private void watch() {
+        limitMemory();
+        takeAway();
+        stuck.report();
+    }
+
+    /** Stops a query during which the process has grown too much: the newest one, if there are several. */
+    private void limitMemory() {
+        synchronized (this) {
+            if (busy.isEmpty()) {
+                return;
+            }
+        }
+        long nativeBytes = memory.getAsLong();
+        synchronized (this) {
+            long budget = QueryMemory.budget(limits(), busy.size());
+            busy.stream()
+                    .filter(reader -> reader.memoryGrowth(nativeBytes) > budget && reader.isWorking())
+                    .min(Comparator.comparingLong(reader -> reader.memoryGrowth(nativeBytes)))
+                    .ifPresent(reader -> reader.interrupt(QueryMemory.EXCEEDED));
+        }
+    }
+
     /**
-     * Closes readers that are stuck because their clients don't read the results. Others need these readers, and their
-     * snapshots keep the write-ahead log from being reset.
+     * Takes readers away that don't end in time, because their clients don't read the results or SQLite ignores the
+     * interrupt. Others need these readers, and their snapshots keep the write-ahead log from being reset.
      */
     private void takeAway() {
-        List<ReadConnection> stuck;
+        List<ReadConnection> overdue;
         synchronized (this) {
             boolean wanted = free.hasQueuedThreads();
             busy.stream()
                     .filter(reader -> wanted && reader.isUnreadFor(CLIENT_TIMEOUT) && !reader.isStuck(Duration.ZERO))
                     .forEach(reader -> reader.interrupt("interrupted: others wait for a reader of this node, and this"
                             + " answer was not read for " + CLIENT_TIMEOUT.toSeconds() + " s"));
-            stuck = busy.stream().filter(reader -> reader.isStuck(TIMEOUT)).toList();
-            stuck.forEach(busy::remove);
+            overdue = busy.stream().filter(reader -> reader.isStuck(TIMEOUT)).toList();
+            busy.forEach(ReadConnection::enforceDeadline);
+            overdue.forEach(busy::remove);
         }
-        for (ReadConnection reader : stuck) {
-            discard(reader);
-            free.release();
-        }
-    }
-
-    private static void discard(ReadConnection reader) {
-        try {
-            reader.close();
-        } catch (SQLException ignored) {
-            // The reader is never used again, so the error doesn't matter.
-        }
+        overdue.forEach(stuck::add);
+        free.release(overdue.size());
     }
 
     /** Interrupts running reads and closes all connections. New reads wait, up to their deadlines. */
     @Override
     public void suspend() {
-        if (!closeAll(SUSPEND_TIMEOUT_SECONDS, "interrupted: the database file is being replaced. Ask again.")) {
-            throw new NodeFault("a reader of " + machine.file()
-                    + " does not end, so that no snapshot can take its place." + " Start the node again.");
-        }
+        suspended = closeAll("interrupted: the database file is being replaced. Ask again.");
     }
 
     @Override
     public void resume() {
         fileReplacements.incrementAndGet();
-        free.release(size);
+        free.release(suspended);
     }
 
     /** Interrupts running reads and closes all connections. */
     @Override
     public void close() {
         if (!clock.isShutdown()) {
-            closeAll(CLOSE_TIMEOUT_SECONDS, "interrupted: this node is shutting down. Ask another one.");
+            closeAll("interrupted: this node is shutting down. Ask another one.");
             clock.shutdownNow();
         }
     }
 
     /**
-     * Stops lending readers, interrupts the busy ones and closes the connections. Returns false if a reader was not
-     * given back in time, or if this thread was interrupted.
+     * Stops lending readers, interrupts the busy ones, and closes all connections that are not stuck.
+     *
+     * @return how many permits it has taken
      */
-    private boolean closeAll(int waitSeconds, String reason) {
+    private int closeAll(String reason) {
         int taken = 0;
         try {
-            for (int i = 0; i < waitSeconds && taken < size; i++) {
+            for (int i = 0; i < CLOSE_TIMEOUT_SECONDS && taken < size; i++) {
                 synchronized (this) {
                     busy.forEach(reader -> reader.interrupt(reason));
                 }
@@ -336,13 +373,14 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
                     taken++;
                 }
             }
+            stuck.awaitClosed();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         synchronized (this) {
-            idle.forEach(ReaderPool::discard);
+            idle.forEach(ReadConnection::discard);
             idle.clear();
         }
-        return taken == size;
+        return taken;
     }
 }

@@ -19,7 +19,9 @@ import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.server.admin.AdminConfiguration;
 import io.lightraft.server.hrana.HranaApi;
 import io.lightraft.server.http.actuator.ActuatorConfiguration;
+import io.lightraft.server.http.actuator.ReadersHealth;
 import io.lightraft.server.tcp.QueryListener;
+import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.RequestLog;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
@@ -112,6 +114,11 @@ class ManagementConfiguration {
                     ? Health.up().build()
                     : Health.up().withDetail("alarm", alarm).build();
         };
+    }
+
+    @Bean
+    HealthIndicator readersHealthIndicator(ReaderPool readers) {
+        return new ReadersHealth(readers::stuckQueries);
     }
 
     /** {@code diskSpace} in /actuator/health. Checks the disk with the data, not that of the working directory. */

@@ -248,15 +248,29 @@ public final class DatabaseCopies {
     }
 
     /**
-     * Replaces a file that nobody has open. After a crash, either the old or the new file is there, complete. The old
-     * write-ahead log is deleted first, because next to the new file it would bring back old content.
+     * Replaces a file, even if others still have it open. The old file may be incomplete without its write-ahead log,
+     * and the new one would be damaged by it. So the first rename decides, and the next start finishes the job after a
+     * crash.
      */
     static void replace(Path file, Path replacement) throws IOException {
-        Files.deleteIfExists(Path.of(file + "-wal"));
-        Files.deleteIfExists(Path.of(file + "-shm"));
+        Files.move(replacement, pending(file), StandardCopyOption.ATOMIC_MOVE);
         sync(Directories.of(file));
-        Files.move(replacement, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        finishReplacement(file);
+    }
+
+    /** Finishes a {@link #replace}, if one has begun. */
+    static void finishReplacement(Path file) throws IOException {
+        if (!Files.exists(pending(file))) {
+            return;
+        }
+        deleteJournals(file);
         sync(Directories.of(file));
+        Files.move(pending(file), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        sync(Directories.of(file));
+    }
+
+    private static Path pending(Path file) {
+        return Path.of(file + ".next");
     }
 
     /** Syncs a file, or the entries of a directory, to disk. */

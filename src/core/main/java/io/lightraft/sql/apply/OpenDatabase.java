@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.ObjLongConsumer;
@@ -39,6 +40,8 @@ final class OpenDatabase {
     private final List<FileUser> users = new CopyOnWriteArrayList<>();
     /** Keeps the file from being replaced while it is copied. A copy holds the read lock. */
     private final ReadWriteLock replaceLock = new ReentrantReadWriteLock();
+    /** See {@link SqliteStateMachine#openingLock}. */
+    private final ReadWriteLock opening = new ReentrantReadWriteLock();
 
     private volatile ClusterLimits limits;
     private volatile String lineage;
@@ -63,6 +66,7 @@ final class OpenDatabase {
         WriteConnection writer = null;
         try {
             Files.createDirectories(Directories.of(file));
+            DatabaseCopies.finishReplacement(file);
             writer = new WriteConnection(file, seed);
             return new OpenDatabase(writer);
         } catch (IOException | SQLException | IllegalStateException | DataAccessException e) {
@@ -206,6 +210,10 @@ final class OpenDatabase {
         onRowWritten = listener;
     }
 
+    Lock openingLock() {
+        return opening.readLock();
+    }
+
     /** Registers another user of the file, to be suspended while the file is replaced. */
     void addUser(FileUser user) {
         users.add(user);
@@ -221,14 +229,19 @@ final class OpenDatabase {
         }
     }
 
-    /** Replaces the file with another one, after all other users have closed it. */
+    /** Replaces the file with another one, after all other users have stopped using it. */
     void replaceWith(Path other) throws IOException, SQLException {
         replaceLock.writeLock().lock();
         try {
             users.forEach(FileUser::suspend);
             closeConnection();
-            DatabaseCopies.replace(file, other);
-            connect();
+            opening.writeLock().lock();
+            try {
+                DatabaseCopies.replace(file, other);
+                connect();
+            } finally {
+                opening.writeLock().unlock();
+            }
             users.forEach(FileUser::resume);
         } finally {
             replaceLock.writeLock().unlock();

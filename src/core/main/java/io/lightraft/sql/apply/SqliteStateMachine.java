@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.locks.Lock;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.springframework.dao.DataAccessException;
@@ -263,6 +264,14 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         } catch (SQLException e) {
             // The connection is closed, so there is nothing to interrupt.
         }
+    }
+
+    /**
+     * Returns the lock that a user of the file holds while it opens a connection. SQLite opens the file and its
+     * write-ahead log one after the other, so it could otherwise combine a replaced file with the new one's log.
+     */
+    public Lock openingLock() {
+        return database.openingLock();
     }
 
     /** Registers another user of the file. Anything else that opens the file must be registered first. */

@@ -67,7 +67,8 @@ public final class Cursor implements AutoCloseable {
         return bytes;
     }
 
-    private static long size(@Nullable Object[] row) {
+    /** Returns roughly how much memory a row takes. */
+    public static long size(@Nullable Object[] row) {
         long bytes = 0;
         for (Object value : row) {
             bytes += value instanceof String text

@@ -1,15 +1,15 @@
 package io.lightraft.sql.connection;
 
 /**
- * A part of the node, other than the state machine, that has the database file open. It must close the file before the
- * file is replaced: a connection that is closed later would mistake the new file's write-ahead log for its own.
+ * A part of the node, other than the state machine, that has the database file open. It must not use a connection again
+ * once the file is replaced, because that still shows the old file.
  */
 public interface FileUser {
 
     /**
-     * Closes all connections and opens none until {@link #resume}. Called on the apply worker's thread.
-     *
-     * @throws NodeFault if a connection can't be closed
+     * Closes all connections and opens none until {@link #resume}. A connection that is stuck in SQLite may be closed
+     * later: SQLite notices that its file is gone, and leaves the new write-ahead log alone. Called on the apply worker's
+     * thread.
      */
     void suspend();
 

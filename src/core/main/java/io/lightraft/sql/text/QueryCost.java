@@ -1,0 +1,76 @@
+package io.lightraft.sql.text;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An estimate of what a query may do while it computes one row. SQLite checks for interrupts only in loops, so nothing
+ * can stop that work, and it has to be limited in advance.
+ *
+ * @param values how many long values it may hold at once
+ * @param slowCall whether it has a call that may take minutes by itself
+ */
+public record QueryCost(int values, boolean slowCall) {
+
+    public static final QueryCost NONE = new QueryCost(0, false);
+
+    /** A query that computes more values per row may take seconds between two checks for an interrupt. */
+    private static final int MAX_ORDINARY_VALUES = 16;
+
+    private static final int MAX_VALUES = 1 << 20;
+
+    private static final Set<String> SLOW =
+            Set.of("snippet", "highlight", "bm25", "offsets", "matchinfo", "match", "json_patch", "jsonb_patch");
+
+    /** Words that may precede a parenthesis without computing a text or blob. */
+    private static final Set<String> NO_VALUE =
+            Set.of(("in values as exists and or not on from join where having select"
+                            + " over filter using case when then else by all union count sum avg total coalesce")
+                    .split(" "));
+
+    /**
+     * Estimates a query's cost from its text.
+     *
+     * @param relations the cost of reading a view or table, by its lower-case name
+     */
+    public static QueryCost of(String sql, Function<String, QueryCost> relations) {
+        long computed = 0;
+        boolean slow = false;
+        // The columns of a row share one length limit, so only selecting a column repeatedly takes more memory.
+        Map<String, Integer> selected = new HashMap<>();
+        int copies = 0;
+        int bars = 0;
+        SqlLexer lexer = new SqlLexer(sql);
+        Token token = lexer.next();
+        while (token != null) {
+            Token next = lexer.next();
+            if (token.isOther('|')) {
+                bars++;
+            } else if ((token.isName() || token.isOther('*')) && !token.isWord("NULL")) {
+                String name = AsciiCase.lower(token.text());
+                QueryCost relation = next != null && next.isOther('.') ? NONE : relations.apply(name);
+                slow |= relation.slowCall || SLOW.contains(name);
+                computed += relation.values;
+                if (next != null && next.isOther('(') && token.isName() && !NO_VALUE.contains(name)) {
+                    computed++;
+                } else if (endsColumn(next) && !NO_VALUE.contains(name) && !token.isWord("END")) {
+                    copies = Math.max(copies, selected.merge(name, 1, Integer::sum));
+                }
+            }
+            token = next;
+        }
+        return new QueryCost((int) Math.min(MAX_VALUES, computed + bars / 2 + copies), slow);
+    }
+
+    /** Whether the query needs no precautions. */
+    public boolean isOrdinary() {
+        return !slowCall && values <= MAX_ORDINARY_VALUES;
+    }
+
+    private static boolean endsColumn(@Nullable Token next) {
+        return next != null && (next.isOther(',') || next.isWord("AS") || next.isWord("FROM"));
+    }
+}
