@@ -12,12 +12,17 @@ import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.server.http.actuator.ActuatorConfiguration;
+import io.lightraft.server.http.actuator.ReadersHealth;
+import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.EndpointFilter;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.jmx.ExposableJmxEndpoint;
+import org.springframework.boot.actuate.endpoint.web.ExposableWebEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -25,6 +30,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 
 /** Adds the node's health, metrics and operations to the application's actuator, if it has one. */
 @AutoConfiguration(after = LightraftAutoConfiguration.class)
@@ -41,6 +47,24 @@ public class LightraftActuatorAutoConfiguration {
     @Bean
     LightraftEndpoint lightraftEndpoint(EmbeddedNode node) {
         return new LightraftEndpoint(node);
+    }
+
+    @Bean
+    EndpointFilter<ExposableWebEndpoint> lightraftWebExposure(Environment environment) {
+        return endpoint -> new ExplicitExposure(environment).allows(endpoint, "web");
+    }
+
+    @Bean
+    EndpointFilter<ExposableJmxEndpoint> lightraftJmxExposure(Environment environment) {
+        return endpoint -> new ExplicitExposure(environment).allows(endpoint, "jmx");
+    }
+
+    @Bean
+    HealthIndicator lightraftReadersHealthIndicator(EmbeddedNode node) {
+        return new ReadersHealth(() -> {
+            ReaderPool readers = node.part(ReaderPool.class);
+            return readers == null ? 0 : readers.stuckQueries();
+        });
     }
 
     /** Registers the node's metrics, under the names in docs/monitoring.md. */
