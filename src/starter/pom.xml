@@ -35,6 +35,17 @@
       <artifactId>spring-boot-starter-jdbc</artifactId>
     </dependency>
 
+    <!-- To hold the schema lock while Hibernate creates tables, in applications that have JPA. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.persistence</groupId>
+      <artifactId>jakarta.persistence-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- For endpoints and test support, which only applications with these libraries get. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

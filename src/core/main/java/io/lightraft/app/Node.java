@@ -56,7 +56,7 @@ public final class Node {
             starting.registerBean(RequestMemory.class, options::requests);
             starting.register(NodeConfiguration.class);
             options.ports().stream().map(Node::configuration).forEach(starting::register);
-            starting.refresh();
+            InnerContexts.refresh(starting);
             context = starting;
         } finally {
             if (context == null) {

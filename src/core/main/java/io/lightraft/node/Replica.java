@@ -110,7 +110,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         StateMachine.AppliedPosition applied = stateMachine.applied();
         StateLogMismatchException.check(applied, durableLog);
         appliedIndex = applied.index();
-        ReplicaEffects effects = new ReplicaEffects(config.raftId(), transport, snapshots);
+        ReplicaEffects effects = new ReplicaEffects(config, transport, snapshots);
         this.core = new ReplicaCore<>(
                 config,
                 incarnation,
@@ -433,7 +433,8 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     private void logRole(Role from, Role to, long term, String reason) {
         if (from != to) {
-            log.info("term={} role={}->{} reason={}", term, from, to, reason);
+            log.atLevel(config.isStandalone() ? Level.DEBUG : Level.INFO)
+                    .log("term={} role={}->{} reason={}", term, from, to, reason);
         }
     }
 }

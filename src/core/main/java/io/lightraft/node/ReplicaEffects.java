@@ -1,5 +1,6 @@
 package io.lightraft.node;
 
+import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.transport.Transport;
 import io.lightraft.node.transport.frame.Frame;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Passes a core's effects to the transport and the workers. */
 final class ReplicaEffects implements Effects {
@@ -19,13 +21,15 @@ final class ReplicaEffects implements Effects {
     private record Workers(StorageWorker storage, ApplyWorker<?> apply) {}
 
     private final long self;
+    private final Level situationLevel;
     private final Transport transport;
     private final Snapshots snapshots;
     private @Nullable Workers workers;
     private volatile long keptLogIndex = Long.MAX_VALUE;
 
-    ReplicaEffects(long self, Transport transport, Snapshots snapshots) {
-        this.self = self;
+    ReplicaEffects(ReplicaConfig config, Transport transport, Snapshots snapshots) {
+        this.self = config.raftId();
+        this.situationLevel = config.isStandalone() ? Level.DEBUG : Level.INFO;
         this.transport = transport;
         this.snapshots = snapshots;
     }
@@ -79,7 +83,7 @@ final class ReplicaEffects implements Effects {
 
     @Override
     public void situation(@Nullable String situation) {
-        log.info(situation == null ? "this node is part of the cluster" : situation);
+        log.atLevel(situationLevel).log(situation == null ? "this node is part of the cluster" : situation);
     }
 
     @Override

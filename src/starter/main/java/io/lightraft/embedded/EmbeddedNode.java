@@ -1,5 +1,6 @@
 package io.lightraft.embedded;
 
+import io.lightraft.app.InnerContexts;
 import io.lightraft.app.Node;
 import io.lightraft.app.NodeOptions;
 import io.lightraft.app.config.StartupException;
@@ -88,7 +89,7 @@ public final class EmbeddedNode implements AutoCloseable {
                 cluster.own(),
                 new NodeOptions(
                         memory, RequestMemory.ofHeap(1, memory), cluster.ports(), upgrades, onFailure, questions()));
-        driverNode = new EmbeddedDriverNode(() -> engine, threads, readiness, () -> schemaChangers.get() > 0);
+        driverNode = new EmbeddedDriverNode(() -> engine, threads, readiness, this::changesSchema);
         dataSource = dataSource(properties.jdbc());
         schemaChanges = members.size() == 1
                 ? null
@@ -102,7 +103,7 @@ public final class EmbeddedNode implements AutoCloseable {
         GenericApplicationContext context = new GenericApplicationContext();
         context.registerBean(
                 Question.class, () -> new Question(LeaderCalls.PATH, (from, question) -> leaderCalls.answer(question)));
-        context.refresh();
+        InnerContexts.refresh(context);
         return context;
     }
 
@@ -129,6 +130,10 @@ public final class EmbeddedNode implements AutoCloseable {
             schemaChanges.lock();
         }
         schemaChangers.incrementAndGet();
+    }
+
+    boolean changesSchema() {
+        return schemaChangers.get() > 0;
     }
 
     public void endSchemaChange() {
@@ -168,6 +173,10 @@ public final class EmbeddedNode implements AutoCloseable {
                 growing.await(GROWTH_TIMEOUT);
             }
             last = status();
+            log.info(
+                    "Lightraft started {}, with its data in {}",
+                    members.size() == 1 ? "as a single node" : "as node " + id + " of " + members.size(),
+                    cluster.config().driver().directory().toAbsolutePath().normalize());
         } catch (RuntimeException e) {
             stop();
             throw e;

@@ -1,8 +1,8 @@
 package io.lightraft.embedded;
 
+import io.lightraft.jdbc.spring.SqliteDefaults;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -11,7 +11,9 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 
 /**
  * Spring Boot's auto-configuration of an embedded node and its {@link DataSource}. The node has started and knows a
@@ -19,19 +21,13 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(beforeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
 @ConditionalOnProperty(name = "lightraft.enabled", matchIfMissing = true)
+@Conditional(OtherDatabase.NodeCondition.class)
 @EnableConfigurationProperties(LightraftProperties.class)
 public class LightraftAutoConfiguration {
 
-    private static final Logger log = LoggerFactory.getLogger(LightraftAutoConfiguration.class);
-
     @Bean(destroyMethod = "close")
     @ConditionalOnMissingBean
-    EmbeddedNode lightraftNode(
-            LightraftProperties properties, ApplicationEventPublisher events, Environment environment) {
-        if (OtherDatabase.isNamedIn(environment)) {
-            log.warn("spring.datasource names another database, and the DataSource is that one's. With"
-                    + " lightraft.enabled=false there is no node beside it");
-        }
+    EmbeddedNode lightraftNode(LightraftProperties properties, ApplicationEventPublisher events) {
         EmbeddedNode node = new EmbeddedNode(properties, failure -> events.publishEvent(new NodeFailedEvent(failure)));
         node.start();
         return node;
@@ -42,6 +38,18 @@ public class LightraftAutoConfiguration {
     @Conditional(OtherDatabase.NoOtherDatabaseCondition.class)
     DataSource dataSource(EmbeddedNode lightraftNode) {
         return lightraftNode.dataSource();
+    }
+
+    /** Sets the defaults once all bean definitions are known, since they show whose DataSource the libraries get. */
+    @Bean
+    static BeanFactoryPostProcessor lightraftSqliteDefaults(ConfigurableEnvironment environment) {
+        return beans -> {
+            if (new OtherDatabase(environment, beans).mainDataSourceUsesNode()) {
+                environment
+                        .getPropertySources()
+                        .addLast(new MapPropertySource("lightraft", SqliteDefaults.of(environment)));
+            }
+        };
     }
 
     @Bean

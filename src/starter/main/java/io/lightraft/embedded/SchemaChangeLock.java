@@ -1,6 +1,7 @@
 package io.lightraft.embedded;
 
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,16 +34,13 @@ final class SchemaChangeLock implements BeanPostProcessor {
 
     private final ConfigurableListableBeanFactory beans;
     private final ObjectProvider<EmbeddedNode> node;
-    private final boolean hibernateChanges;
+    private final Set<String> lockedBeans = ConcurrentHashMap.newKeySet();
     private final boolean schemaSqlChanges;
     private final String liquibaseLock;
 
     SchemaChangeLock(ConfigurableListableBeanFactory beans, Environment environment) {
         this.beans = beans;
         node = beans.getBeanProvider(EmbeddedNode.class);
-        hibernateChanges = environment
-                .getProperty("spring.jpa.hibernate.ddl-auto", "none")
-                .matches("create|create-drop|create-only|update|drop");
         schemaSqlChanges = environment.getProperty("spring.sql.init.mode", "").equalsIgnoreCase("always");
         liquibaseLock =
                 environment.getProperty("spring.liquibase.database-change-log-lock-table", "DATABASECHANGELOGLOCK");
@@ -56,7 +54,7 @@ final class SchemaChangeLock implements BeanPostProcessor {
         return isOneOf(ALWAYS, bean)
                 || isOneOf(Set.of(SCRIPTS), bean) && (schemaSqlChanges || !name.equals(SCHEMA_SQL))
                 || isOneOf(Set.of(FLYWAY), bean) && migratesByItself(name)
-                || isOneOf(Set.of(HIBERNATE), bean) && hibernateChanges;
+                || isOneOf(Set.of(HIBERNATE), bean) && new JpaSchemaChanges(bean).arePossible();
     }
 
     /**
@@ -91,10 +89,18 @@ final class SchemaChangeLock implements BeanPostProcessor {
         }
     }
 
+    private void lock(EmbeddedNode running, Object bean, String name) {
+        boolean inBackground = isOneOf(Set.of(HIBERNATE), bean) && new JpaSchemaChanges(bean).lockInBackground(running);
+        if (!inBackground) {
+            running.beginSchemaChange();
+            lockedBeans.add(name);
+        }
+    }
+
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (changesSchema(bean, name)) {
-            node.ifAvailable(EmbeddedNode::beginSchemaChange);
+            node.ifAvailable(running -> lock(running, bean, name));
         }
         if (isOneOf(Set.of(LIQUIBASE), bean)) {
             node.ifAvailable(this::freeLiquibase);
@@ -104,7 +110,7 @@ final class SchemaChangeLock implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (changesSchema(bean, name)) {
+        if (lockedBeans.remove(name)) {
             node.ifAvailable(EmbeddedNode::endSchemaChange);
         }
         return bean;

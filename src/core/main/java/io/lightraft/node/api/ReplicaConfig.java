@@ -67,6 +67,11 @@ public record ReplicaConfig(
                 logEntries);
     }
 
+    /** Whether this is a single node without a port for others, so that its elections are of no interest. */
+    public boolean isStandalone() {
+        return members.size() == 1 && members.get(0).rpcAddress().isEmpty();
+    }
+
     public long raftId() {
         return nodeId.raftId();
     }

@@ -123,7 +123,8 @@ public final class Members {
 
     private static void addDifference(
             List<String> differences, Member member, String field, String byFile, String replicated) {
-        if (!byFile.equals(replicated)) {
+        // A node that began alone has no address on record, and the others use the one that they were given.
+        if (!replicated.isEmpty() && !byFile.equals(replicated)) {
             differences.add(field + " of node " + member.nodeId() + " is " + replicated + ", not " + byFile);
         }
     }

@@ -45,6 +45,13 @@ class MembersTests {
     }
 
     @Test
+    void aNodeThatBeganWithoutAnAddressDoesNotDiffer() {
+        Members grown = new Members(List.of(at(0, "toml")), List.of(new Member(NodeId.of(0), "", "", "")));
+
+        assertThat(grown.differences()).isEmpty();
+    }
+
+    @Test
     void theFileDiffersAboutAMemberOnlyIfItHasOtherAddresses() {
         Members changed = new Members(
                 List.of(at(0, "same"), at(1, "toml"), at(5, "toml")),

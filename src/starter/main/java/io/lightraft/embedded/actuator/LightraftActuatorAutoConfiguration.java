@@ -7,7 +7,6 @@ import io.lightraft.app.meter.TransportMeters;
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.embedded.LightraftAutoConfiguration;
 import io.lightraft.node.Replica;
-import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.transport.HttpTransport;
@@ -17,7 +16,6 @@ import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.EndpointFilter;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -29,19 +27,17 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /** Adds the node's health, metrics and operations to the application's actuator, if it has one. */
 @AutoConfiguration(after = LightraftAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, HealthIndicator.class})
 @ConditionalOnBean(EmbeddedNode.class)
-@Import(ActuatorConfiguration.class)
-public class LightraftActuatorAutoConfiguration {
+public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
 
-    @Bean
-    Supplier<ReplicaStatus> lightraftStatus(EmbeddedNode node) {
-        return node::lastStatus;
+    /** The status is no bean, because Spring Cloud Function takes every Supplier bean for one of the application's. */
+    LightraftActuatorAutoConfiguration(EmbeddedNode node) {
+        super(node::lastStatus);
     }
 
     @Bean

@@ -10,20 +10,26 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 public class ActuatorConfiguration {
 
+    private final Supplier<ReplicaStatus> status;
+
+    public ActuatorConfiguration(Supplier<ReplicaStatus> status) {
+        this.status = status;
+    }
+
     @Bean
-    RaftEndpoint raftEndpoint(Supplier<ReplicaStatus> status) {
+    RaftEndpoint raftEndpoint() {
         return new RaftEndpoint(status);
     }
 
     /** The {@code node} component of /actuator/health: liveness. */
     @Bean
-    HealthIndicator nodeHealthIndicator(Supplier<ReplicaStatus> status) {
+    HealthIndicator nodeHealthIndicator() {
         return () -> RaftHealth.liveness(status.get());
     }
 
     /** The {@code raft} component of /actuator/health: readiness. */
     @Bean
-    HealthIndicator raftHealthIndicator(Supplier<ReplicaStatus> status) {
+    HealthIndicator raftHealthIndicator() {
         return () -> RaftHealth.readiness(status.get());
     }
 }
