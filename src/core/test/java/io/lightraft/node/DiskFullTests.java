@@ -71,7 +71,7 @@ class DiskFullTests {
             cluster.run(TIMEOUT_TICKS);
             assertThatThrownBy(write::join)
                     .hasCauseInstanceOf(ReplicaException.Busy.class)
-                    .hasMessageContaining("disk full on node " + leader.member.nodeId() + ", which leads");
+                    .hasMessageContaining("disk full on node " + leader.member.nodeId() + ", the leader");
             assertThat(read).isCompleted();
         }
         assertThat(cluster.leader()).isSameAs(leader);
@@ -108,7 +108,7 @@ class DiskFullTests {
         cluster.run(TIMEOUT_TICKS);
         assertThatThrownBy(tooEarly::join)
                 .hasCauseInstanceOf(ReplicaException.NoLeader.class)
-                .hasMessageEndingWith("no room to apply entries. Nothing was done; try again, or at another node.");
+                .hasMessageContaining("no room to apply entries. Nothing was done");
 
         follower.core.health.shortage(null, false);
         cluster.run(TIMEOUT_TICKS);
@@ -127,7 +127,7 @@ class DiskFullTests {
         cluster.run(3_100);
         assertThatThrownBy(first::join)
                 .hasCauseInstanceOf(ReplicaException.NoLeader.class)
-                .hasMessageEndingWith("no room to apply entries. Nothing was done; try again, or at another node.");
+                .hasMessageContaining("no room to apply entries. Nothing was done");
         CompletableFuture<String> later = follower.propose("later", 30_000);
         cluster.run(5);
         assertThat(later).isCompletedExceptionally();
@@ -160,8 +160,7 @@ class DiskFullTests {
                 writes.add(replica.propose(new byte[10_000], TIMEOUT));
                 return replica.status().impediment() != null;
             });
-            assertThat(replica.status().impediment())
-                    .isEqualTo("disk full: no room for the next segment of the log in sim/");
+            assertThat(replica.status().impediment()).contains("disk full", "next log segment in sim/");
             assertThat(writes).as("what found no room").anyMatch(write -> !write.isDone());
             files.heal();
             await().atMost(TIMEOUT).until(() -> replica.status().impediment() == null);

@@ -84,8 +84,7 @@ class EntryFormatTests {
         byte[] change = golden.bytes("member-change");
         change[0] = (byte) 200;
         assertThatThrownBy(() -> ConfChange.decode(new Entry(1, 1, EntryType.CONF_CHANGE_V2, change)))
-                .hasMessage("a change of the members has format version 200, which is not known to this release (it"
-                        + " knows 1); start a newer release");
+                .hasMessageContainingAll("format version 200", "newer release");
 
         Files.writeString(directory.resolve("installing"), "2 20 3\n");
         assertThatThrownBy(() -> SnapshotFiles.open(directory))

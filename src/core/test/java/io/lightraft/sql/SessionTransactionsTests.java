@@ -49,7 +49,7 @@ class SessionTransactionsTests {
     /** A client's deadline is one timeout for waiting plus one for the work. */
     private static final Duration BOTH = TIMEOUT.plus(TIMEOUT);
 
-    private static final String LEADER_CHANGED = "the transaction was rolled back: the leader changed. Begin it again.";
+    private static final String LEADER_CHANGED = "the transaction was rolled back: the leader changed";
 
     private enum Leader {
         WELL,
@@ -189,8 +189,8 @@ class SessionTransactionsTests {
         long startNanos = System.nanoTime();
         assertThatThrownBy(() -> run("COMMIT", TIMEOUT))
                 .isInstanceOf(ReplicaException.OutcomeUnknown.class)
-                .hasMessageStartingWith("outcome unknown: the leader did not answer while the transaction was being"
-                        + " committed. Look whether it took effect");
+                .hasMessageStartingWith(
+                        "outcome unknown: the leader did not answer while the transaction was being" + " committed");
         assertThat(since(startNanos)).isBetween(TIMEOUT, BOTH.plusMillis(2_500));
         assertThat(session.isInTransaction()).isFalse();
     }

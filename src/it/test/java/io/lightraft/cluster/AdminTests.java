@@ -142,7 +142,7 @@ class AdminTests {
             assertThat(cluster.http(gone).raft().get("role").asString()).isEqualTo("REMOVED");
             assertThat(cluster.http(gone).get("/readyz").status()).isEqualTo(503);
         });
-        refuse(leader, "DELETE", "members/" + gone, "", 422, "is no member");
+        refuse(leader, "DELETE", "members/" + gone, "", 422, "is not a member");
         try (NcClient nc = cluster.nc(gone)) {
             assertThat(nc.ask("INSERT INTO t(n) VALUES(-1)")).contains("this node was removed", "Nothing was done");
             assertThat(nc.ask("SELECT * FROM t")).contains("this node was removed", "read with level none");
@@ -163,7 +163,7 @@ class AdminTests {
         int other = (leader + 2) % 3;
         assertThat(role(succeed(other, "POST", "members/" + demoted + "/demote", ""), demoted))
                 .isEqualTo("LEARNER");
-        refuse(demoted, "POST", "members/" + demoted + "/demote", "", 422, "a learner already");
+        refuse(demoted, "POST", "members/" + demoted + "/demote", "", 422, "already a permanent learner");
         succeed(leader, "POST", "leader", "{\"nodeId\":" + other + "}");
         refuse(leader, "POST", "leader", "{\"nodeId\":" + demoted + "}", 422, "no voter");
         // The new leader checks its learners every few ticks. Wait long enough for it to promote this one by mistake.
@@ -294,7 +294,7 @@ class AdminTests {
         for (String wrong : List.of("7", "\"host\"", "\"host:0\"", "\"a\\u0000:1\"", "\"" + "a".repeat(400) + ":1\"")) {
             refuse(0, "POST", "members", four.replace("\"" + rpc(3) + "\"", wrong), 400, "rpcAddress");
         }
-        refuse(0, "POST", "members", four.replace(rpc(3), rpc(1)), 422, "is taken: it is the rpcAddress of node 1");
+        refuse(0, "POST", "members", four.replace(rpc(3), rpc(1)), 422, "in use as the rpcAddress of node 1");
         refuse(
                 0,
                 "POST",
@@ -309,7 +309,7 @@ class AdminTests {
                 "{\"nodeId\":3,\"rpcAddress\":\"a:1\",\"httpAddress\":\"a:1\"}",
                 422,
                 "clientAddress is missing");
-        refuse(2, "POST", "members", body(1), 422, "already, at these addresses");
+        refuse(2, "POST", "members", body(1), 422, "already a member, at these addresses");
         refuse(2, "POST", "members", "{\"nodeId\":1,\"httpAddress\":\"" + rpc(0) + "\"}", 422, "httpAddress");
         refuse(2, "POST", "members/change", "{\"add\":[" + body(3) + "," + body(3) + "]}", 400, "twice");
     }
@@ -344,12 +344,12 @@ class AdminTests {
         refuse(0, "POST", "members", "{\"nodeId\":7}", 422, "lightraft.toml");
         refuse(0, "DELETE", "members/x", "", 400, "not the index");
         refuse(0, "POST", "members/" + leader + "/promote", "", 422, "already");
-        refuse(0, "POST", "members/7/demote", "", 422, "no member");
-        refuse(0, "POST", "members/change", "{\"demote\":[0,1,2]}", 422, "no voter would be left");
-        refuse(0, "POST", "members/change", "{\"demote\":[0,1],\"remove\":[2]}", 422, "no voter would be left");
+        refuse(0, "POST", "members/7/demote", "", 422, "not a member");
+        refuse(0, "POST", "members/change", "{\"demote\":[0,1,2]}", 422, "would leave no voter");
+        refuse(0, "POST", "members/change", "{\"demote\":[0,1],\"remove\":[2]}", 422, "would leave no voter");
         refuse(0, "POST", "members/change", "{\"demote\":[1],\"remove\":[1]}", 400, "twice");
         refuse(0, "POST", "members/change", "{\"remove\":[1,1]}", 400, "twice");
-        refuse(0, "POST", "members/change", "{\"remove\":[0,1,2]}", 422, "no voter would be left");
+        refuse(0, "POST", "members/change", "{\"remove\":[0,1,2]}", 422, "would leave no voter");
     }
 
     @Test

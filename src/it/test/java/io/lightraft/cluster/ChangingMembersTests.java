@@ -82,19 +82,24 @@ class ChangingMembersTests {
                 "members/change?timeout=1s",
                 exchange,
                 504,
-                "node 3 (nothing was heard of it)",
-                "node 4 (nothing was heard of it)",
+                "node 3 (no response)",
+                "node 4 (no response)",
                 "No member was removed");
         JsonNode members = cluster.succeed(2, "GET", "members", "").get("members");
         assertThat(members.size()).isEqualTo(5);
         assertThat(members.get(4).get("role").asString()).isEqualTo("LEARNER");
-        cluster.refuse(0, "POST", "members/change", exchange.replace("[0,1]", "[0,7]"), 422, "node 7 is no member");
+        cluster.refuse(0, "POST", "members/change", exchange.replace("[0,1]", "[0,7]"), 422, "node 7 is not a member");
 
         cluster.start(3, 4);
         // The leader is one of the nodes to be removed.
         cluster.succeed(0, "POST", "leader", "{\"nodeId\":0}");
         cluster.refuse(
-                1, "POST", "members", cluster.body(0).replace(cluster.rpcAddress(0), "a:1"), 422, "while it leads");
+                1,
+                "POST",
+                "members",
+                cluster.body(0).replace(cluster.rpcAddress(0), "a:1"),
+                422,
+                "while it is the leader");
         cluster.succeed(1, "POST", "members/change?timeout=30s", exchange);
         cluster.awaitVoters(2, 3, 4);
         assertThat(cluster.succeed(2, "POST", "members/change", exchange)
@@ -137,7 +142,7 @@ class ChangingMembersTests {
         await().atMost(GrowingCluster.TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 cluster.http(0).raft().get("impediment").asString())
-                        .contains("has no data, and takes part in no new cluster", "lightraft.toml"));
+                        .contains("will not form a new cluster", "lightraft.toml"));
         cluster.stop(0);
         cluster.writeToml(0, 3);
         cluster.start(0);

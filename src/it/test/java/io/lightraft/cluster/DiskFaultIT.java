@@ -150,7 +150,7 @@ class DiskFaultIT {
             http.run("INSERT INTO t(filler) VALUES('" + "x".repeat(500_000) + "')");
             rows++;
         }
-        assertThat(impediment(full)).startsWith("disk full: no room for the next segment of the log in ");
+        assertThat(impediment(full)).startsWith("disk full: not enough space for the next log segment in ");
         http.run("INSERT INTO t(filler) VALUES('after')");
         assertThat(http.rows("SELECT count(*) FROM t")).containsExactly(String.valueOf(rows + 1));
 

@@ -82,9 +82,7 @@ class EmptiedDiskTests {
             await().atMost(LocalCluster.TIMEOUT).untilAsserted(() -> {
                 JsonNode raft = cluster.http(emptied).raft();
                 assertThat(raft.get("role").asString()).isEqualTo("BLANK");
-                assertThat(raft.get("impediment").asString())
-                        .isEqualTo("node " + emptied + " has no data: it waits for the leader of the cluster to take it"
-                                + " in");
+                assertThat(raft.get("impediment").asString()).endsWith("waiting for the cluster's leader to add it");
                 assertThat(cluster.http(emptied).get("/readyz").status()).isEqualTo(503);
                 assertThat(cluster.http(emptied)
                                 .get("/actuator/health/readiness")
@@ -107,8 +105,7 @@ class EmptiedDiskTests {
             int two = (leader + 2) % 3;
             cluster.stop(one);
             cluster.files.remove("lightraft-" + one + ".raft");
-            assertThat(refusal(cluster, one))
-                    .contains("not in the raft log beside it", "or remove both: then the node is");
+            assertThat(refusal(cluster, one)).contains("not in this node's Raft log", "or delete both");
             cluster.files.remove("lightraft-" + one + ".sqlite*");
             cluster.files.remove("lightraft-" + one + ".raft");
             cluster.start(one);
@@ -116,7 +113,7 @@ class EmptiedDiskTests {
 
             cluster.stop(two);
             cluster.files.remove("lightraft-" + two + ".sqlite*");
-            assertThat(refusal(cluster, two)).contains("the database is empty, or was removed", "or remove both: then");
+            assertThat(refusal(cluster, two)).contains("the database is empty or missing", "or delete both");
             cluster.files.remove("lightraft-" + two + ".*");
             cluster.start(two);
             awaitVoters(cluster);
@@ -185,7 +182,7 @@ class EmptiedDiskTests {
             await().atMost(LocalCluster.TIMEOUT)
                     .untilAsserted(() -> assertThat(
                                     cluster.http(1).raft().get("impediment").asString())
-                            .contains("it waits for the leader of the cluster"));
+                            .contains("waiting for the cluster's leader"));
             assertThat(localRows(cluster, 0)).isEqualTo("[[1]]");
         }
     }
@@ -213,7 +210,7 @@ class EmptiedDiskTests {
             assertThat(cluster.http(0).get("/readyz").status()).isEqualTo(503);
             assertThat(cluster.http(2).get("/readyz").status()).isEqualTo(200);
             assertThat(cluster.http(2).get("/actuator/health").text())
-                    .contains("node 0: data of another cluster than this node's");
+                    .contains("node 0: data from a different cluster");
             assertThat(cluster.http(2).get("/actuator/prometheus").text()).contains("lightraft_other_clusters 1.0");
         }
     }

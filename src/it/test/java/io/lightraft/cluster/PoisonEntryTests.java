@@ -113,7 +113,7 @@ class PoisonEntryTests {
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(poor.rows("SELECT count(*) FROM t WHERE a = 'done'"))
                         .isEqualTo(List.of("1")));
-        assertThat(nodes.get(2).said()).contains("the state of this node is that of the snapshot of index");
+        assertThat(nodes.get(2).said()).contains("replaced by the snapshot");
 
         assertThat(first.post("/admin/verify").json().get("equal").asBoolean())
                 .as("whether all nodes have the same")

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 /** Three nodes as processes. It also keeps their earlier runs. */
 final class ProcessCluster {
 
-    private static final String TORN_BATCH = "WARN  node=%d cut off a torn batch, never acknowledged: ";
+    private static final String TORN_BATCH = "WARN  node=%d truncated an incomplete";
 
     final ClusterFiles files;
     private final NodeProcess[] nodes = new NodeProcess[ClusterFiles.NODES];

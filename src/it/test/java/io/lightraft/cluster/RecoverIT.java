@@ -84,7 +84,7 @@ class RecoverIT {
         // A lost node with its old data is not a member. It exchanges no data with the recovered node.
         NodeProcess old = cluster.start(lost[0]);
         for (NodeProcess side : List.of(old, cluster.node(last))) {
-            await().atMost(LocalCluster.TIMEOUT).until(() -> side.output().contains("data of different clusters"));
+            await().atMost(LocalCluster.TIMEOUT).until(() -> side.output().contains("data from different clusters"));
         }
         http.run("INSERT INTO t VALUES(33)");
         assertThat(cluster.http(lost[0]).raft().get("leaderId").isNull()).isTrue();

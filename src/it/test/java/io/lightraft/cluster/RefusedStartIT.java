@@ -43,10 +43,10 @@ class RefusedStartIT {
 
         assertRefused(
                 start(files, 0, files.otherToml("other-cluster.toml", "neighbours")),
-                "belongs to node 0 of cluster test, this is node 0 of cluster neighbours");
+                "belongs to node 0 of cluster test, but this is node 0 of cluster neighbours");
         Files.move(directory.resolve("data/lightraft-0.raft"), directory.resolve("data/lightraft-1.raft"));
         assertRefused(
-                start(files, 1, files.toml()), "belongs to node 0 of cluster test, this is node 1 of cluster test");
+                start(files, 1, files.toml()), "belongs to node 0 of cluster test, but this is node 1 of cluster test");
     }
 
     private NodeProcess start(ClusterFiles files, int node, Path toml) throws IOException {

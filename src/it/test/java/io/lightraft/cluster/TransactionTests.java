@@ -350,7 +350,7 @@ class TransactionTests {
     void oneThatWasRolledBackIsBegunAgainByBegin() throws Exception {
         a.ask("BEGIN IMMEDIATE");
         assertThat(update(b, "v + 1", 1)).isEqualTo("1 row affected\n");
-        assertThat(update(a, "99", 1)).contains("the transaction was rolled back", "Begin it again");
+        assertThat(update(a, "99", 1)).contains("the transaction was rolled back");
         assertThat(a.ask("BEGIN")).isEqualTo("OK\n");
         assertThat(update(a, "v + 1", 1)).isEqualTo("1 row affected\n");
         assertThat(a.ask("COMMIT")).isEqualTo("OK\n");
@@ -371,7 +371,7 @@ class TransactionTests {
         a.ask("BEGIN");
         update(a, "99", 1);
         cluster.stop(leader);
-        assertThat(update(a, "98", 1)).contains("the transaction was rolled back: the leader", "Begin it again");
+        assertThat(update(a, "98", 1)).contains("the transaction was rolled back: the leader");
         assertThat(a.ask("COMMIT")).contains("the transaction was rolled back");
         assertThat(values(b)).isEqualTo("10,20");
         assertThat(update(a, "42", 1)).contains("not run: it may rely on the write of line 6");

@@ -118,7 +118,7 @@ final class Node {
     /** Returns how many snapshots the node has installed. */
     long snapshotsInstalled() throws IOException {
         try (var lines = Files.lines(output)) {
-            return lines.filter(line -> line.contains("installed the snapshot") || line.contains("finished the inst"))
+            return lines.filter(line -> line.contains("installed the snapshot") || line.contains("finished installing"))
                     .count();
         }
     }

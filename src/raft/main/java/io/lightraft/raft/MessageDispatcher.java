@@ -124,7 +124,7 @@ final class MessageDispatcher {
         } else if (message instanceof Message.Propose proposal) {
             role.propose(proposal.from(), proposal.entries());
         } else {
-            throw new InvariantViolation("nothing handles ", message.getClass());
+            throw new InvariantViolation("no handler for message type ", message.getClass());
         }
     }
 

@@ -87,7 +87,7 @@ public final class Raft {
     }
 
     private ProposeResult proposeEntries(List<Entry> entries) {
-        Invariant.check(!entries.isEmpty(), "nothing proposed");
+        Invariant.check(!entries.isEmpty(), "a proposal must have at least one entry");
         return state.behaviour().propose(state.id(), entries);
     }
 
@@ -143,7 +143,8 @@ public final class Raft {
      */
     public void bootstrap(SnapshotMetadata beginning) {
         Invariant.check(
-                state.tracker.progress().isEmpty() && lastIndex() == 0, "bootstrap of a node that has something");
+                state.tracker.progress().isEmpty() && lastIndex() == 0,
+                "can't bootstrap a node that already has a log or members");
         state.becomeFollower(Math.max(state.term(), beginning.term()), 0, "bootstrap");
         state.membership.begin(new Snapshot(beginning, new byte[0]));
     }
@@ -155,7 +156,7 @@ public final class Raft {
      * @return false if the term is over, or this node has voted for another node in it
      */
     public boolean follow(long term, long leader) {
-        Invariant.check(lastIndex() == 0, "only a node without a log can have forgotten its vote");
+        Invariant.check(lastIndex() == 0, "only a node with an empty log can be marked as having lost its vote");
         boolean free = state.vote() == 0 || state.vote() == leader;
         if (term < state.term() || (term == state.term() && !free)) {
             return false;
@@ -170,7 +171,7 @@ public final class Raft {
      * entries until it answers again.
      */
     public void forgetProgress(long id) {
-        Invariant.check(id != state.id(), "a leader can't forget its own log");
+        Invariant.check(id != state.id(), "a leader can't reset its own replication progress");
         state.behaviour().forgetProgress(id);
     }
 

@@ -30,7 +30,7 @@ public record Copy(BackupOrigin origin, long index, long term, long bytes) {
     public void writeTo(OutputStream stream, Path file) throws IOException {
         try (DataOutputStream out = PackedFile.begin(stream, KIND, this)) {
             if (Files.copy(file, out) != bytes) {
-                throw new IOException(file + " has changed meanwhile");
+                throw new IOException(file + " changed while it was being read");
             }
         }
     }
@@ -78,7 +78,7 @@ public record Copy(BackupOrigin origin, long index, long term, long bytes) {
             watcher.read(done, bytes);
         }
         if (done != bytes) {
-            throw new IOException("it has " + done + " bytes of " + bytes);
+            throw new IOException("the database copy has " + done + " bytes, expected " + bytes);
         }
         return this;
     }

@@ -57,7 +57,7 @@ public record CopyName(String folder, long index, long clockMillis, String conte
         return read(place, in -> {
             Copy copy = Copy.readFrom(in, file, watcher);
             if (copy.index() != index) {
-                throw new IOException("it is a copy of index " + copy.index());
+                throw new IOException("its name does not match its content, a database copy at index " + copy.index());
             }
             return copy;
         });

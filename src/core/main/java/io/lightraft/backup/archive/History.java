@@ -89,7 +89,7 @@ public final class History implements AutoCloseable {
             HistoryDigest before = HistoryDigest.of(read.piece().before());
             earlier.forEach(before::add);
             if (!follows(before, earlier)) {
-                failure = piece.name().path() + " belongs to another history";
+                failure = piece.name().path() + " belongs to a different backup branch";
                 return null;
             }
             digest = read.after();
@@ -125,8 +125,8 @@ public final class History implements AutoCloseable {
         boolean later = branch.pieces().stream().anyMatch(piece -> piece.last() >= next);
         if (later) {
             throw new IOException("entry " + next + " of the log is missing in " + branch.id()
-                    + (failure == null ? ", which has later ones" : ": " + failure) + ". --index " + (next - 1)
-                    + " gives the state before it");
+                    + (failure == null ? ", although later entries exist" : ": " + failure) + ". --index " + (next - 1)
+                    + " restores the state before it");
         }
     }
 

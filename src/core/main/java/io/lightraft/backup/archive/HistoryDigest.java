@@ -33,7 +33,7 @@ public final class HistoryDigest {
     public static HistoryDigest of(String text) {
         byte[] value = HexFormat.of().parseHex(text);
         if (value.length != BYTES) {
-            throw new IllegalArgumentException("a digest has " + BYTES + " bytes, not " + value.length);
+            throw new IllegalArgumentException("a digest must have " + BYTES + " bytes, not " + value.length);
         }
         return new HistoryDigest(value);
     }

@@ -48,12 +48,12 @@ final class PackedFile {
     static <T> T head(DataInputStream unpacked, Class<T> type) throws IOException {
         int length = unpacked.readInt();
         if (length < 0 || length > MAX_HEAD_BYTES) {
-            throw new IOException("its head is damaged");
+            throw new IOException("its header is damaged");
         }
         try {
             return JSON.readValue(unpacked.readNBytes(length), type);
         } catch (JacksonException e) {
-            throw new IOException("its head is damaged: " + e.getOriginalMessage(), e);
+            throw new IOException("its header is damaged: " + e.getOriginalMessage(), e);
         }
     }
 
@@ -75,9 +75,9 @@ final class PackedFile {
             String sort = expected.substring(0, expected.lastIndexOf(' ') + 1);
             throw new IOException(
                     line.indexOf(sort) == 0
-                            ? "it is of format " + line.substring(sort.length())
-                                    + ", which this release doesn't know; take a newer release"
-                            : "it is no backup of Lightraft's");
+                            ? "it has format " + line.substring(sort.length())
+                                    + ", which this release does not support; use a newer release"
+                            : "it is not a Lightraft backup file");
         }
         return new DataInputStream(new GZIPInputStream(in, BUFFER_BYTES));
     }

@@ -107,19 +107,21 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
             List<Entry> entries = new ArrayList<>();
             for (long index = in.readLong(); index != END; index = in.readLong()) {
                 if (index != head.first() + entries.size()) {
-                    throw new IOException("entry " + index + " is at the place of " + (head.first() + entries.size()));
+                    throw new IOException(
+                            "found log entry " + index + ", expected entry " + (head.first() + entries.size()));
                 }
                 long term = in.readLong();
                 EntryType type = EntryType.of(in.readByte());
                 int length = in.readInt();
                 byte[] data = in.readNBytes(length);
                 if (data.length != length) {
-                    throw new IOException("it ends within entry " + index);
+                    throw new IOException("it is truncated in log entry " + index);
                 }
                 entries.add(new Entry(term, index, type, data));
             }
             if (entries.isEmpty() || head.first() + entries.size() - 1 != head.last()) {
-                throw new IOException("it has " + entries.size() + " entries, not those up to " + head.last());
+                throw new IOException(
+                        "it has " + entries.size() + " log entries, but should end at index " + head.last());
             }
             while (in.read() >= 0) {
                 // Read to the end, so that gzip verifies its checksum.

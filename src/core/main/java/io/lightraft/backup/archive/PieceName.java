@@ -82,7 +82,7 @@ public record PieceName(
     void check(Piece piece, HistoryDigest after) throws IOException {
         PieceName ofContent = piece.name(folder, after, loads);
         if (!ofContent.equals(this)) {
-            throw new IOException(path() + " has the content of " + ofContent);
+            throw new IOException(path() + " does not match its name: it has the content of " + ofContent);
         }
     }
 

@@ -29,9 +29,9 @@ interface StoredFile {
         } catch (PlaceException e) {
             throw e;
         } catch (NoSuchFileException e) {
-            throw new IOException(path() + " is gone", e);
+            throw new IOException(path() + " no longer exists", e);
         } catch (IOException e) {
-            String reason = e instanceof EOFException ? "it breaks off" : String.valueOf(e.getMessage());
+            String reason = e instanceof EOFException ? "it is truncated" : String.valueOf(e.getMessage());
             throw new IOException(path() + " can't be read: " + reason, e);
         }
     }

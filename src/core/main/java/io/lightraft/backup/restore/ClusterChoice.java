@@ -49,7 +49,7 @@ public final class ClusterChoice {
                     + (cluster.isEmpty() ? "backups of several clusters" : "no backup of cluster " + cluster)
                     + ". Choose one: "
                     + clusters.entrySet().stream()
-                            .map(each -> newest(each.getValue()) + " is of " + each.getKey())
+                            .map(each -> newest(each.getValue()) + " belongs to cluster " + each.getKey())
                             .collect(Collectors.joining(", ")));
         }
         return own;

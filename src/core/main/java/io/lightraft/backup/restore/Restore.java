@@ -78,7 +78,7 @@ public final class Restore {
                     throw e;
                 }
                 PlaceException.throwIfTemporary(e);
-                remarks.add(e.getMessage() + ". An earlier copy was taken.");
+                remarks.add(e.getMessage() + ". An earlier database copy was used instead.");
                 continue;
             }
             noteOthers(branches, start.branch(), target);
@@ -99,8 +99,8 @@ public final class Restore {
 
     private Branch find(Archive archive, String branchId) throws IOException {
         return archive.find(branchId)
-                .orElseThrow(() -> new IOException(
-                        "there is no branch " + branchId + " at " + place + "; the command backups lists them"));
+                .orElseThrow(() -> new IOException("there is no branch " + branchId + " at " + place
+                        + "; run the backups command to list the branches"));
     }
 
     /** Restores from the given copy, without falling back to an earlier one. */
@@ -113,8 +113,8 @@ public final class Restore {
         List<CopyName> all =
                 branches.stream().flatMap(branch -> branch.copies().stream()).toList();
         if (all.isEmpty()) {
-            throw new IOException("there is no copy of the state at " + place
-                    + (branches.isEmpty() ? "" : "; /admin/backup of the cluster says why"));
+            throw new IOException("the backup has no database copy at " + place
+                    + (branches.isEmpty() ? "" : "; see GET /admin/backup on the cluster for the reason"));
         }
         List<Branch> usable = branches.stream()
                 .filter(branch -> branch.copies().stream().anyMatch(target::includes))
@@ -123,8 +123,8 @@ public final class Restore {
             CopyName first = all.stream()
                     .min(Comparator.comparing(CopyName::clockMillis).thenComparing(CopyName::index))
                     .orElseThrow();
-            throw new IOException("the backup at " + place + " begins later: at " + time(first.clockMillis())
-                    + ", with index " + first.index());
+            throw new IOException("the backup at " + place + " does not go back that far: it begins at "
+                    + time(first.clockMillis()) + ", with index " + first.index());
         }
         String chosen = nearest(usable, target);
         return usable.stream()
@@ -170,7 +170,7 @@ public final class Restore {
                         && target.index() == Long.MAX_VALUE
                         && target.nearness(branch) > target.nearness(chosen))
                 .forEach(branch -> remarks.add(branch.id() + " has later writes, up to " + time(branch.latestMillis())
-                        + ", but no copy of the state yet, without which they can't be restored."));
+                        + ", but they can't be restored until it has a database copy."));
     }
 
     /** Adds a remark if other branches also cover the target. */
@@ -183,7 +183,7 @@ public final class Restore {
                 .toList();
         if (!others.isEmpty()) {
             remarks.add(
-                    "This is of " + chosen.id() + ". The place has other histories of that time, which --branch names: "
+                    "Using branch " + chosen.id() + ". Other branches also cover that time; select one with --branch: "
                             + String.join(", ", others) + ".");
         }
     }
@@ -253,7 +253,7 @@ public final class Restore {
         BackupOrigin origin = piece.origin();
         if (!origin.sqlite().equals(here.sqlite()) && releases.add(origin.sqlite())) {
             remarks.add("The log from index " + piece.first() + " on was written with SQLite " + origin.sqlite()
-                    + ", and was run again with " + here.sqlite() + ", which may compute other digits. Lightraft "
+                    + ", but replayed with " + here.sqlite() + ", so floating-point results may differ. Lightraft "
                     + origin.release() + " restores it exactly.");
         }
     }
@@ -277,14 +277,16 @@ public final class Restore {
             last = Math.max(last, lastWithin(end.read(place).entries(), target));
         }
         if (last > beyond.index()) {
-            remarks.add("A clock was set back meanwhile. This is the state before entry " + beyond.index() + ", of "
-                    + time(Piece.clockMillis(beyond)) + "; entry " + last + " is of the time that you asked for, too:"
-                    + " --index " + last + " has all up to there.");
+            remarks.add("A node's clock was set back. This is the state before entry " + beyond.index() + ", dated "
+                    + time(Piece.clockMillis(beyond)) + "; entry " + last
+                    + " is also dated before the requested time: --index " + last
+                    + " includes it and all earlier entries.");
         } else if (Piece.clockMillis(beyond) > System.currentTimeMillis()) {
-            remarks.add("A clock was ahead: entry " + beyond.index() + " is dated " + time(Piece.clockMillis(beyond))
-                    + ", which is still to come. This is the state before it; --index "
-                    + branch.lastContiguousIndex(beyond.index())
-                    + " has all that was saved.");
+            remarks.add(
+                    "A node's clock was ahead: entry " + beyond.index() + " is dated " + time(Piece.clockMillis(beyond))
+                            + ", which is in the future. This is the state before it; --index "
+                            + branch.lastContiguousIndex(beyond.index())
+                            + " restores everything that was saved.");
         }
     }
 

@@ -53,7 +53,7 @@ public final class RestoreTrial {
      */
     public Result run(Branch branch) throws IOException {
         CopyName copy = branch.newestCopy()
-                .orElseThrow(() -> new IOException("there is no copy of the state in " + branch.id() + " at " + place));
+                .orElseThrow(() -> new IOException("there is no database copy in " + branch.id() + " at " + place));
         CopyName from = branch.copies().stream()
                 .filter(each -> each.index() < copy.index())
                 .reduce((earlier, later) -> later)
@@ -62,13 +62,13 @@ public final class RestoreTrial {
             if (from != null) {
                 RestoredState restored =
                         new Restore(place, here, progress).run(from, branch, Target.index(copy.index()), file);
-                String how = "restored from that of index " + from.index();
+                String how = "rebuilt from the copy at index " + from.index();
                 requireEqual(copy, DetachedState.contentHash(file), how, restored.remarks());
                 DatabaseCopies.delete(file);
             }
             Restore restore = new Restore(place, here, progress);
             Copy head = restore.fetch(copy, file);
-            requireEqual(copy, DetachedState.contentHash(file), "as it is stored", List.of());
+            requireEqual(copy, DetachedState.contentHash(file), "as stored", List.of());
             restore.applyLog(branch, copy, head, file);
             return new Result(branch, copy, from);
         } finally {
@@ -89,8 +89,9 @@ public final class RestoreTrial {
      */
     private static void requireEqual(CopyName copy, String hash, String how, List<String> remarks) throws IOException {
         if (!hash.equals(copy.contentHash())) {
-            throw new IOException("the copy of index " + copy.index() + ", " + how + ", has other content (" + hash
-                    + ") than it had on its node (" + copy.contentHash() + "). " + String.join(" ", remarks));
+            throw new IOException("the database copy at index " + copy.index() + ", " + how
+                    + ", has a different content hash (" + hash + ") than it had on its node (" + copy.contentHash()
+                    + "). " + String.join(" ", remarks));
         }
     }
 }

@@ -83,9 +83,9 @@ public final class StatementSearch {
         Command command = CommandCodec.decode(CommittedEntry.of(entry, false).command());
         List<String> texts = new ArrayList<>();
         if (command instanceof Command.Load) {
-            texts.add("(a database that was loaded)");
+            texts.add("(a database load)");
         } else if (command instanceof Command.Assembled) {
-            texts.add("(a database that was loaded, or a very long write)");
+            texts.add("(a database load, or a very long write)");
         }
         command.forEachStatement(statement -> texts.add(text(statement)));
         return texts;

@@ -46,8 +46,8 @@ public record BackupStatus(
      * @param before the last status that it received, or null
      */
     static BackupStatus silent(String to, @Nullable BackupStatus before, Duration silence) {
-        String failure = "for " + silence.toSeconds() + " s no leader has said anything of the backup: either there is"
-                + " none, or it has no block [backup] in its lightraft.toml, or an older release";
+        String failure = "no backup status from a leader for " + silence.toSeconds()
+                + " s: there is no leader, its lightraft.toml has no [backup] block, or it runs an older release";
         return new BackupStatus(
                 to,
                 before == null ? null : before.savedBy(),

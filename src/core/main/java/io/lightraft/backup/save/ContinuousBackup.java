@@ -155,7 +155,7 @@ public final class ContinuousBackup implements AutoCloseable {
         try {
             step.run();
         } catch (RuntimeException | Error e) {
-            logger.error("the backup failed unexpectedly, and goes on", e);
+            logger.error("unexpected backup failure; continuing", e);
         }
     }
 
@@ -198,7 +198,7 @@ public final class ContinuousBackup implements AutoCloseable {
                 copies.receive(other, answer.copy());
             }
         } catch (IOException | JacksonException e) {
-            logger.debug("node {} did not hear of the backup: {}", other, e.getMessage());
+            logger.debug("can't send the backup status to node {}: {}", other, e.getMessage());
         }
     }
 
@@ -215,7 +215,7 @@ public final class ContinuousBackup implements AutoCloseable {
             }
             return JSON.writeValueAsBytes(new Answer(maker.latest()));
         } catch (JacksonException e) {
-            throw new IOException("not a leader's word on the backup, as this release has it", e);
+            throw new IOException("can't parse the backup status sent by the leader", e);
         }
     }
 
@@ -225,7 +225,7 @@ public final class ContinuousBackup implements AutoCloseable {
             boolean hasRoom = Files.getFileStore(disk).getUsableSpace() > MIN_FREE_BYTES;
             replica.maintenance().keepUnsaved(hasRoom ? keptIndex : Long.MAX_VALUE);
         } catch (IOException e) {
-            logger.debug("the free space of {} is not known: {}", disk, e.getMessage());
+            logger.debug("can't determine the free disk space of {}: {}", disk, e.getMessage());
         }
     }
 
@@ -329,10 +329,11 @@ public final class ContinuousBackup implements AutoCloseable {
             last.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             String failure = leader.state().failure();
             if (failure != null) {
-                logger.warn("the newest writes could not be saved; the next start does that: {}", failure);
+                logger.warn("the newest writes could not be backed up, and will be after the next start: {}", failure);
             }
         } catch (TimeoutException | ExecutionException e) {
-            logger.warn("the newest writes could not be saved to {} in time; the next start does that", place);
+            logger.warn(
+                    "the newest writes could not be backed up to {} in time, and will be after the next start", place);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

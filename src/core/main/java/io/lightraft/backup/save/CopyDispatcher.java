@@ -104,8 +104,8 @@ final class CopyDispatcher {
         CopyReport end = done != null
                 ? done
                 : CopyReport.begun(waiting.order())
-                        .failed("node " + waiting.nodeId() + " was asked for a copy, and "
-                                + (hangs ? "has not been done with it for a day" : "does not answer"));
+                        .failed("node " + waiting.nodeId() + " was asked for a database copy, but "
+                                + (hangs ? "has not finished it after a day" : "does not respond"));
         attempts = end.failure() == null && end.doubt() == null ? 0 : attempts + 1;
         assignment = null;
         return end;

@@ -108,7 +108,7 @@ final class CopyMaker implements AutoCloseable {
         pause(COMPARISON_MILLIS);
         String wrong = source.quarantine().get();
         if (wrong != null) {
-            throw new IOException("this node's state is not to be trusted: " + wrong);
+            throw new IOException("this node's database can't be used for a backup: " + wrong);
         }
         return clockMillis > 0 ? clockMillis : System.currentTimeMillis();
     }
@@ -137,7 +137,7 @@ final class CopyMaker implements AutoCloseable {
                 CopyName name = new CopyUpload(place, origin, folder).store(file, clockMillis);
                 note(report().stored(name.index(), name.clockMillis()));
             }
-            note(report().failed("a restore was not tried, as this machine has no memory left for it"));
+            note(report().failed("the test restore was skipped: not enough free memory on this machine"));
             return;
         }
         lastOutput = "";
@@ -150,7 +150,7 @@ final class CopyMaker implements AutoCloseable {
         process = null;
         CopyReport end = report();
         if (end.provenMillis() == 0 && end.failure() == null && end.doubt() == null) {
-            note(end.failed("the process that stores the copy and tries a restore has ended early: " + lastOutput));
+            note(end.failed("the process that uploads and verifies the database copy exited early: " + lastOutput));
         }
     }
 
@@ -158,14 +158,14 @@ final class CopyMaker implements AutoCloseable {
         if (line.startsWith(CopyProcess.STORED)) {
             List<String> words = List.of(line.split(" "));
             note(report().stored(Long.parseLong(words.get(1)), Long.parseLong(words.get(2))));
-            logger.info("saved a copy of index {} for the backup", words.get(1));
+            logger.info("backed up a database copy at index {}", words.get(1));
         } else if (line.startsWith(CopyProcess.PROVEN)) {
             note(report().proven(Long.parseLong(line.split(" ")[1])));
         } else if (line.startsWith(CopyProcess.FAILED)) {
             note(report().failed(line.substring(CopyProcess.FAILED.length())));
         } else {
             lastOutput = line;
-            logger.debug("upload of a copy: {}", line);
+            logger.debug("backup upload process: {}", line);
         }
     }
 
@@ -180,11 +180,11 @@ final class CopyMaker implements AutoCloseable {
     private void pause(long millis) throws IOException {
         try {
             if (closed.await(millis, TimeUnit.MILLISECONDS)) {
-                throw new IOException("this node stops");
+                throw new IOException("this node is stopping");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("this node stops", e);
+            throw new IOException("this node is stopping", e);
         }
     }
 

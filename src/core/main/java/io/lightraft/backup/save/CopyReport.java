@@ -55,7 +55,7 @@ record CopyReport(
                 index,
                 isStored,
                 clockMillis,
-                isUnexplained ? "the node's log says why" : failure,
+                isUnexplained ? "see the node's log for the reason" : failure,
                 provenMillis,
                 doubt);
     }

@@ -94,25 +94,25 @@ final class CopySchedule {
             return null;
         }
         if (last == null) {
-            return "there is none yet";
+            return "the backup has no copy yet";
         }
         if (asked) {
-            return "somebody asked for it";
+            return "an operator requested it";
         }
         if (loadIndex > last.index()) {
             return "a database was loaded";
         }
         if (!last.origin().release().equals(here.release())
                 || !last.origin().sqlite().equals(here.sqlite())) {
-            return "this is another release";
+            return "the Lightraft release has changed";
         }
         long behind = savedIndex - last.index();
         if (perEntry.multipliedBy(Math.max(0, behind)).compareTo(MAX_REPLAY) > 0) {
-            return "a restore would run the log for more than " + MAX_REPLAY.toMinutes() + " minutes";
+            return "a restore would replay the log for more than " + MAX_REPLAY.toMinutes() + " minutes";
         }
         // abs(): a copy dated far in the future was made with a wrong clock, and is replaced too.
         return behind > 0 && Duration.between(last.madeAt(), now).abs().compareTo(MAX_AGE) > 0
-                ? "the newest one is " + MAX_AGE.toDays() + " days old"
+                ? "the newest copy is " + MAX_AGE.toDays() + " days old"
                 : null;
     }
 }

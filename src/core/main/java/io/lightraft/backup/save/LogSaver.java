@@ -132,7 +132,7 @@ final class LogSaver {
                 throw new IOException("entry " + (begunAt + 1) + " of this node's log can't be read");
             }
             now = entries.isEmpty()
-                    ? begin(applied, null, "nobody can run the log after index " + now.savedIndex() + " any more")
+                    ? begin(applied, null, "the log after index " + now.savedIndex() + " can no longer be replayed")
                     : save(entries, now);
         }
         progress = now;
@@ -156,7 +156,7 @@ final class LogSaver {
         } catch (CompactedException e) {
             return List.of();
         } catch (IOException e) {
-            logger.warn("the backup goes on without what this node can't read: {}", e.getMessage());
+            logger.warn("the backup continues without the data that this node can't read: {}", e.getMessage());
             return List.of();
         }
     }
@@ -201,7 +201,7 @@ final class LogSaver {
                 digest = last.after();
                 boolean isOwn = folder.id().equals(own) && !archive.isContinued(folder);
                 FolderName next = isOwn ? folder : folder.next(clock.get(), last.last());
-                logger.info("the backup goes on in folder {} of {}, after index {}", next, place, last.last());
+                logger.info("the backup continues in folder {} of {}, after index {}", next, place, last.last());
                 return new Progress(
                         branch.continuedIn(next).withoutPieces(),
                         branch.pieces().get(0).first() - 1,
@@ -218,7 +218,7 @@ final class LogSaver {
         return begin(
                 applied,
                 otherFolder == null ? missingFolder(folders) : otherWrites(otherFolder),
-                folders.isEmpty() ? "it is the first" : "this log doesn't go on with an earlier one");
+                folders.isEmpty() ? "there is no earlier backup" : "this log does not continue an earlier backup");
     }
 
     /**
@@ -259,8 +259,8 @@ final class LogSaver {
     /** Returns the warning about a folder whose entries differ from this log's at the same indexes. */
     private String otherWrites(String otherFolder) {
         return otherFolder + " at " + place
-                + " has writes that this cluster doesn't have: its disks were set back, or another"
-                + " cluster saves to the same place.";
+                + " has writes that this cluster doesn't have: this cluster's disks were rolled back, or another"
+                + " cluster backs up to the same location.";
     }
 
     /** Returns a warning if the previous leader saved to a folder that this node can't see, otherwise null. */
@@ -268,15 +268,15 @@ final class LogSaver {
         String before = own;
         return before == null || folders.stream().anyMatch(folder -> folder.id().equals(before))
                 ? null
-                : "the leader before has saved to folder " + before + ", which is not at " + place
-                        + " as this node sees it. All nodes need the same place, such as a disk that each has mounted.";
+                : "the previous leader backed up to folder " + before + ", which this node can't find at " + place
+                        + ". All nodes need the same backup location, such as a shared disk.";
     }
 
     private @Nullable String warning(@Nullable String reason, FolderName next) {
         if (reason == null) {
             return null;
         }
-        String warning = reason + " The backup goes on in " + next.id();
+        String warning = reason + " The backup continues in " + next.id();
         logger.warn("{}", warning);
         return warning;
     }
@@ -305,7 +305,7 @@ final class LogSaver {
             return last.read(place);
         } catch (IOException e) {
             PlaceException.throwIfTemporary(e);
-            logger.warn("the backup can't go on in {}: {}", branch.id(), e.getMessage());
+            logger.warn("the backup can't continue in {}: {}", branch.id(), e.getMessage());
             return null;
         }
     }
@@ -380,7 +380,7 @@ final class LogSaver {
             emptyState = null;
         }
         long before = empty == null ? beginning(applied) : EmptyState.INDEX;
-        logger.info("the backup begins in folder {} of {}, as {}", folder, place, why);
+        logger.info("starting a new backup in folder {} of {}, because {}", folder, place, why);
         begunAt = before;
         progress = new Progress(Branch.empty(folder), before, before, before + 1, 0, warning(alarm, folder));
         return progress;

@@ -208,13 +208,13 @@ final class SavingLeader {
             savedBytes = bytes;
             untilSave = saver.progress() == null ? Pause.NONE : new Pause(now, options.interval());
             if (state.failure != null) {
-                logger.info("the backup to {} goes on", place);
+                logger.info("the backup to {} has resumed", place);
             }
             state = state.withFailure(null);
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             String reason = String.valueOf(e.getMessage());
             if (!reason.equals(state.failure) && !stopping) {
-                logger.warn("the backup can't be saved, trying again and again: {}", reason);
+                logger.warn("the backup can't be saved; will keep retrying: {}", reason);
             }
             boolean isSoon = options.interval().compareTo(MAX_RETRY_PAUSE) < 0;
             untilSave = new Pause(now, isSoon ? options.interval() : MAX_RETRY_PAUSE);
@@ -233,7 +233,7 @@ final class SavingLeader {
                 copies.forget();
                 knownBranch = branch.id();
             } catch (IOException e) {
-                logger.debug("the copies in {} are not known yet: {}", branch.id(), e.getMessage());
+                logger.debug("can't list the database copies in {} yet: {}", branch.id(), e.getMessage());
             }
         }
         return branch.id().equals(knownBranch);
@@ -253,7 +253,7 @@ final class SavingLeader {
                         newest.readHead(place).origin());
             } catch (IOException e) {
                 PlaceException.throwIfTemporary(e);
-                logger.warn("the newest copy for the backup can't be read: {}", e.getMessage());
+                logger.warn("the backup's newest database copy can't be read: {}", e.getMessage());
             }
         }
         Instant provenAt = branch.proofs().stream()
@@ -278,14 +278,16 @@ final class SavingLeader {
                 schedule.reason(now, origin.get(), progress.savedIndex(), progress.loadIndex(), work.perEntry());
         if (reason != null) {
             order(now, progress, status, 0);
-            logger.info("node {} makes a copy for the backup: {}", copies.node(), reason);
+            logger.info("node {} is making a database copy for the backup: {}", copies.node(), reason);
         } else if (schedule.wantsProof(now)) {
             order(
                     now,
                     progress,
                     status,
                     Objects.requireNonNull(schedule.newest()).index());
-            logger.info("node {} tries a restore of the backup, as its newest copy is not proven", copies.node());
+            logger.info(
+                    "node {} is running a test restore, because the backup's newest copy is not verified",
+                    copies.node());
         } else if (!obsolete.isEmpty()) {
             deleteSome();
         } else if (untilCleaning.isOver(now)) {
@@ -304,7 +306,7 @@ final class SavingLeader {
         if (failure != null) {
             schedule.failed(now);
             if (!failure.equals(state.copyFailure)) {
-                logger.warn("no copy could be made for the backup: {}", failure);
+                logger.warn("can't make a database copy for the backup: {}", failure);
             }
             state = state.withCopy(state.copy, failure, state.provenMillis, state.doubt);
             return;
@@ -318,10 +320,11 @@ final class SavingLeader {
         String doubt = report.doubt();
         if (doubt == null) {
             schedule.proven(now);
-            logger.info("the backup is proven: a restore up to index {} gave what this cluster has", report.index());
+            logger.info(
+                    "the backup is verified: a test restore up to index {} matches the cluster's data", report.index());
         } else {
-            doubt += "; the next try is at " + schedule.notProven(now).truncatedTo(ChronoUnit.SECONDS);
-            logger.warn("the backup is not proven: {}", doubt);
+            doubt += "; the next attempt is at " + schedule.notProven(now).truncatedTo(ChronoUnit.SECONDS);
+            logger.warn("the backup could not be verified: {}", doubt);
         }
         state = state.withCopy(copy, null, Math.max(state.provenMillis, report.provenMillis()), doubt);
     }
@@ -339,7 +342,7 @@ final class SavingLeader {
                 }
             }
         } catch (IOException e) {
-            logger.debug("it is not known who else saves to {}: {}", place, e.getMessage());
+            logger.debug("can't check whether another cluster backs up to {}: {}", place, e.getMessage());
         }
     }
 
@@ -365,12 +368,12 @@ final class SavingLeader {
             } else if (!options.kept().isZero()) {
                 obsolete.addAll(obsolete(archive, own, now));
                 if (!obsolete.isEmpty()) {
-                    logger.info("deleting {} old files of the backup", obsolete.size());
+                    logger.info("deleting {} old backup files", obsolete.size());
                 }
             }
             state = state.withWarning(warning);
         } catch (IOException e) {
-            logger.debug("the files of the backup can't be looked through: {}", e.getMessage());
+            logger.debug("can't list the backup files: {}", e.getMessage());
         }
     }
 
@@ -382,8 +385,9 @@ final class SavingLeader {
                         && own.lastContiguousIndex(copy.index() + 1) >= progress.savedIndex();
         return isThere
                 ? null
-                : "somebody has deleted files of " + own.id() + " at " + place
-                        + ", as a rule of the store may do. A new copy is made; moments before it may be lost";
+                : "backup files were deleted from " + own.id() + " at " + place
+                        + ", perhaps by a lifecycle rule of the store. A new database copy is being made; earlier"
+                        + " points in time may be lost";
     }
 
     /** Finds files that nobody needs any more. Files of other clusters at the same place are left alone. */
@@ -407,7 +411,7 @@ final class SavingLeader {
             }
         } catch (IOException e) {
             obsolete.clear();
-            String reason = "old files of the backup can't be deleted: " + e.getMessage();
+            String reason = "old backup files can't be deleted: " + e.getMessage();
             logger.warn("{}", reason);
             state = state.withWarning(reason);
         }

@@ -24,8 +24,7 @@ record SpareDiskSpace(Path directory) {
         try {
             checkFor(0);
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "a restore was not tried to its end, as the disk of " + directory + " has too little room", e);
+            throw new UncheckedIOException("the test restore was aborted: not enough disk space in " + directory, e);
         }
     }
 }

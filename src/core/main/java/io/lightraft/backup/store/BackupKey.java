@@ -42,8 +42,10 @@ final class BackupKey {
             content = in.readNBytes(MAX_LENGTH + 1);
         } catch (NoSuchFileException e) {
             throw PlaceException.permanent(
-                    "there is no key file " + file.toAbsolutePath() + ". Backups are read with the key that they were"
-                            + " written with; for new ones this makes a key: openssl rand -hex 32 > " + file,
+                    "there is no key file " + file.toAbsolutePath()
+                            + ". An existing backup needs the key that it was written with. To create a key for a new"
+                            + " backup: openssl rand -hex 32 > "
+                            + file,
                     e);
         } catch (IOException e) {
             throw PlaceException.permanent(
@@ -56,8 +58,8 @@ final class BackupKey {
             throw PlaceException.permanent(
                     "the key file " + file.toAbsolutePath() + " has "
                             + (content.length > MAX_LENGTH ? "more than " + MAX_LENGTH : secret.length)
-                            + " characters, and a key needs " + MIN_LENGTH + " at least and " + MAX_LENGTH
-                            + " at most. This makes a good one: openssl rand -hex 32",
+                            + " characters, but a key needs " + MIN_LENGTH + " to " + MAX_LENGTH
+                            + ". To create one: openssl rand -hex 32",
                     null);
         }
         return new BackupKey(file, secret);

@@ -76,13 +76,12 @@ final class DecryptingStream extends InputStream {
         limit = 0;
         try {
             if (length < FrameCipher.TAG) {
-                throw new IOException("broken off");
+                throw new IOException("the encrypted file is truncated");
             }
             limit = cipher.next(encrypted, length, last, frame);
             ended = last;
         } catch (IOException e) {
-            throw PlaceException.permanent(
-                    described + " is damaged or has been given another name: it is not what was written there", e);
+            throw PlaceException.permanent(described + " can't be decrypted: it is damaged or was renamed", e);
         }
     }
 

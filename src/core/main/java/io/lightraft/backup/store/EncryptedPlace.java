@@ -80,27 +80,28 @@ final class EncryptedPlace implements Place {
         if (key == null) {
             if (encrypted) {
                 throw PlaceException.permanent(
-                        piece + " is encrypted: name the key file that it was written with (keyFile)", null);
+                        piece + " is encrypted: specify the key file that it was written with (keyFile)", null);
             }
             in.unread(head);
             return in;
         }
         if (!encrypted) {
             throw PlaceException.permanent(
-                    piece + " is not encrypted, or not by this release, though there is a key file. To read it, name no"
-                            + " keyFile; to encrypt from now on, begin in a new place",
+                    piece
+                            + " is not encrypted, or not by this release, but a key file is set. To read it, remove"
+                            + " keyFile; to encrypt from now on, use a new backup location",
                     null);
         }
         if (head.length < HEAD) {
-            throw PlaceException.permanent(piece + " is damaged: it breaks off in its first bytes", null);
+            throw PlaceException.permanent(piece + " is damaged: its header is truncated", null);
         }
         ByteBuffer rest = ByteBuffer.wrap(head, MARK.length, HEAD - MARK.length);
         byte[] fingerprint = new byte[BackupKey.FINGERPRINT_BYTES];
         rest.get(fingerprint);
         if (!Arrays.equals(fingerprint, key.fingerprint())) {
             throw PlaceException.permanent(
-                    piece + " is encrypted with another key (" + BackupKey.describe(fingerprint) + ") than that of "
-                            + key + ": name the key file that it was written with",
+                    piece + " is encrypted with a different key (" + BackupKey.describe(fingerprint) + ") than that of "
+                            + key + ": specify the key file that it was written with",
                     null);
         }
         byte[] salt = new byte[SALT];

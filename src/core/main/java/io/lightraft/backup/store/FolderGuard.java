@@ -57,11 +57,11 @@ final class FolderGuard {
         } catch (NoSuchFileException e) {
             throw PlaceException.permanent(
                     "there is no folder " + folder.toAbsolutePath()
-                            + ". If it is on a disk or file server of its own, mount that, else create the folder",
+                            + ". If it is on another disk or a file server, mount that; otherwise create the folder",
                     e);
         } catch (NotDirectoryException e) {
             throw PlaceException.permanent(
-                    folder.toAbsolutePath() + " is a file, and backups need a folder: name another one", e);
+                    folder.toAbsolutePath() + " is a file, but backups need a folder: choose another path", e);
         } catch (IOException e) {
             throw explain("reached", e);
         }

@@ -55,12 +55,12 @@ public final class Places {
 
     private static Place folder(String to) throws IOException {
         if (to.isEmpty()) {
-            throw PlaceException.permanent("no place for backups is named: give a folder, or s3://BUCKET/PREFIX", null);
+            throw PlaceException.permanent("no backup location is set: specify a folder, or s3://BUCKET/PREFIX", null);
         }
         if (to.contains("://") && !isFile(to)) {
             throw PlaceException.permanent(
-                    "backups can't go to " + to.replaceFirst(":.*", "")
-                            + "://…: give a folder, or s3://BUCKET/PREFIX with"
+                    "unsupported backup location " + to.replaceFirst(":.*", "")
+                            + "://…: specify a folder, or s3://BUCKET/PREFIX with"
                             + " the address of the store as its endpoint",
                     null);
         }
@@ -75,7 +75,7 @@ public final class Places {
             String rest = to.substring(FILE.length()).replaceFirst("^//(localhost)?(?=/)", "");
             return rest.contains("%") ? Path.of(URI.create(FILE + "//" + rest)) : Path.of(rest);
         } catch (IllegalArgumentException e) { // includes InvalidPathException
-            throw PlaceException.permanent(to + " is no path of a folder: " + e.getMessage(), e);
+            throw PlaceException.permanent(to + " is not a valid folder path: " + e.getMessage(), e);
         }
     }
 }

@@ -249,7 +249,7 @@ public final class ClusterBootstrap {
         if (enoughHaveData || ticksBesideCluster <= (long) ADVICE_ELECTION_TIMEOUTS * config.electionTimeoutTicks()) {
             return "";
         }
-        return ". There can be none while a majority has no data: " + NodeId.names(blank)
+        return ". No leader can be elected while a majority has no data: " + NodeId.names(blank)
                 + ". If their disks are lost for good, see " + HowTo.RECOVER;
     }
 
@@ -308,23 +308,25 @@ public final class ClusterBootstrap {
     public String situation() {
         String node = "node " + config.nodeId();
         if (phase == Phase.JOINED) {
-            return raft.lastIndex() > 0 ? null : node + " has no data yet: it waits for a snapshot of the leader";
+            return raft.lastIndex() > 0
+                    ? null
+                    : node + " has no data yet: it is waiting for a snapshot from the leader";
         }
         if (notMember) {
             return node
                     + " has no data, and is not a member of the cluster. Add it with " + HowTo.ADD_MEMBER
-                    + " on any node of it" + HowTo.UNLESS_COUNTED;
+                    + " on any member" + HowTo.UNLESS_COUNTED;
         }
         if (unknownNode != 0 && !others.containsValue(Standing.FORMED)) {
-            return node + " has no data, and takes part in no new cluster, as node " + NodeId.ofRaftId(unknownNode)
-                    + " of an existing one knows it. Name that node in " + HowTo.NAME_NODES
-                    + ", and start this one again";
+            return node + " has no data and will not form a new cluster, because node " + NodeId.ofRaftId(unknownNode)
+                    + " of an existing cluster knows it. List that node in " + HowTo.NAME_NODES
+                    + ", and restart this node";
         }
         if (clusterExists()) {
-            return node + " has no data: it waits for the leader of the cluster to take it in" + whyNoLeaderComes();
+            return node + " has no data: it is waiting for the cluster's leader to add it" + whyNoLeaderComes();
         }
         if (phase == Phase.BEGINNING) {
-            return node + " begins a new cluster, without data, "
+            return node + " is creating a new, empty cluster "
                     + (config.members().size() == 1
                             ? "alone"
                             : "with all nodes of " + HowTo.NAME_NODES + ": "
@@ -334,20 +336,20 @@ public final class ClusterBootstrap {
         }
         List<NodeId> missing = missing();
         if (missing.isEmpty()) {
-            return node + " has no data: it is about to begin a new cluster";
+            return node + " has no data: it is about to create a new cluster";
         }
         String theOthers = NodeId.names(missing);
         if (ticks <= (long) ADVICE_ELECTION_TIMEOUTS * config.electionTimeoutTicks()) {
-            return node + " has no data: it waits for " + theOthers + " to begin a new cluster with";
+            return node + " has no data: it is waiting for " + theOthers + " to create a new cluster";
         }
         String them = missing.size() == 1 ? "it" : "them";
         return node + " has no data. A new cluster begins once all nodes of " + HowTo.NAME_NODES
-                + " are there; missing: "
+                + " are up; missing: "
                 + theOthers
-                + ". If this cluster ever had data, only " + theOthers + " may still have them: start " + them
-                + ", or see docs/recovery.md. Only where there are none to be kept, leave " + theOthers
+                + ". If this cluster ever had data, only " + theOthers + " may still have it: start " + them
+                + ", or see docs/recovery.md. If there is no data to keep, leave " + theOthers
                 + " out of " + HowTo.NAME_NODES + HowTo.OR_COUNT
-                + " on all nodes (the numbers of the others may change), and add "
+                + " on all nodes (the other nodes' indexes may change), and add "
                 + them
                 + " later with " + HowTo.ADD_MEMBER;
     }

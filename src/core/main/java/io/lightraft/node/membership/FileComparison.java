@@ -40,8 +40,8 @@ public final class FileComparison {
                 // Differences are normal after a membership change, unless they concern this node.
                 log.atLevel(members.differsInFile(raftId) ? Level.WARN : Level.INFO)
                         .log(
-                                "{} has other nodes than the cluster, whose own record counts: {}. Correct it, or tell the"
-                                        + " cluster by {} (docs/members.md)",
+                                "{} differs from the cluster's member list, which takes precedence: {}. Correct the"
+                                        + " configuration, or update the cluster with {} (docs/members.md)",
                                 HowTo.NAME_NODES,
                                 differences,
                                 HowTo.ADD_MEMBER);

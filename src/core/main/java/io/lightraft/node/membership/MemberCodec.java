@@ -63,7 +63,7 @@ public final class MemberCodec {
             return List.of();
         }
         if (bytes[0] != VERSION) {
-            throw new IllegalArgumentException("the addresses in a change of the members have format version "
+            throw new IllegalArgumentException("the addresses in a membership change have format version "
                     + (bytes[0] & 0xff) + ", which is not known to this release (it knows " + VERSION
                     + "); start a newer release");
         }
@@ -77,11 +77,11 @@ public final class MemberCodec {
             }
             if (in.available() > 0) {
                 throw new IllegalArgumentException(
-                        "the addresses in a change of the members have " + in.available() + " bytes too many");
+                        "the addresses in a membership change have " + in.available() + " trailing bytes");
             }
             return List.copyOf(members);
         } catch (IOException e) {
-            throw new IllegalArgumentException("the addresses in a change of the members end too early", e);
+            throw new IllegalArgumentException("the addresses in a membership change are truncated", e);
         }
     }
 }

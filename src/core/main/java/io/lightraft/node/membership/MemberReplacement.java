@@ -51,7 +51,7 @@ final class MemberReplacement {
         return newVoters().stream()
                 .filter(node -> lag.apply(node.raftId()) != Lag.SMALL)
                 .map(node -> "node " + node
-                        + (lag.apply(node.raftId()) == Lag.UNKNOWN ? " (nothing was heard of it)" : " (it is behind)"))
+                        + (lag.apply(node.raftId()) == Lag.UNKNOWN ? " (no response)" : " (still behind)"))
                 .collect(Collectors.joining(", "));
     }
 

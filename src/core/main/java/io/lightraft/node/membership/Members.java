@@ -79,7 +79,7 @@ public final class Members {
         current.forEach((id, member) -> {
             Member other = inFile.get(id);
             if (other == null) {
-                differences.add("node " + member.nodeId() + " is a member and not in the file");
+                differences.add("node " + member.nodeId() + " is a member but is not configured");
             } else {
                 addDifference(differences, member, "clientAddress", other.clientAddress(), member.clientAddress());
                 addDifference(differences, member, "rpcAddress", other.rpcAddress(), member.rpcAddress());
@@ -88,7 +88,7 @@ public final class Members {
         });
         inFile.forEach((id, other) -> {
             if (!current.containsKey(id)) {
-                differences.add("node " + other.nodeId() + " is in the file and no member");
+                differences.add("node " + other.nodeId() + " is configured but is not a member");
             }
         });
         return String.join("; ", differences);
@@ -114,10 +114,10 @@ public final class Members {
             return null;
         }
         return HowTo.NAME_NODES + " has node " + byState.nodeId() + " at " + byFile.rpcAddress()
-                + ", and the cluster had it at "
+                + ", but the cluster last recorded it at "
                 + byState.rpcAddress()
-                + ". Unless the cluster was told, no leader finds the node: " + HowTo.ADD_MEMBER
-                + " at another one, or correct "
+                + ". The leader can't reach it until the address is updated: send " + HowTo.ADD_MEMBER
+                + " to another node, or correct "
                 + HowTo.NAME_NODES;
     }
 

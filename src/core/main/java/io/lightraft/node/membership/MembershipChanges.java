@@ -97,16 +97,17 @@ public final class MembershipChanges {
 
     private void refuseIfBusy() {
         if (raft.role() != Role.LEADER) {
-            throw new ReplicaException.NoLeader("this node does not lead. Ask the leader.");
+            throw new ReplicaException.NoLeader("this node is not the leader. Ask the leader.");
         }
         if (pending != null || raft.leadTransferPending()) {
-            throw new ReplicaException.Busy("another change of the members, or of the leader, is under way. Nothing"
-                    + " was done; wait for it to end.");
+            throw new ReplicaException.Busy(
+                    "another membership change or leadership transfer is in progress. Nothing was done; retry when it"
+                            + " has finished.");
         }
         if (raft.isLeaving()) {
             // Even a refused change appends an entry, and the leader's own removal must stay the last one.
             throw new ReplicaException.Busy(
-                    "the leader is being removed. Nothing was done; retry when another node leads.");
+                    "the leader is being removed. Nothing was done; retry when there is a new leader.");
         }
     }
 
@@ -172,7 +173,7 @@ public final class MembershipChanges {
             finish(
                     request,
                     new ReplicaException.NoLeader(
-                            "the leader changed before the change was committed. Nothing was done; ask again."));
+                            "the leader changed before the change was committed. Nothing was done; retry."));
         } else if (!raft.isJoint()) {
             finish(request, null);
         }
@@ -207,21 +208,23 @@ public final class MembershipChanges {
         if (request.index != 0) {
             finish(
                     request,
-                    new ReplicaException.OutcomeUnknown(why + ", and the change may still be committed. See "
-                            + HowTo.SEE_MEMBERS + " before you ask again."));
+                    new ReplicaException.OutcomeUnknown(why + ", and the change may still be committed. Check "
+                            + HowTo.SEE_MEMBERS + " before retrying."));
         } else if (request.replacement != null) {
             finish(
                     request,
                     new ReplicaException.OutcomeUnknown(why + ". No member was removed; nodes that were added stay,"
-                            + " and become voters once they have caught up. Ask again, the same as before, to go on."));
+                            + " and become voters once they have caught up. Repeat the same request to continue."));
         } else {
-            finish(request, untouched.apply(why + ". Nothing was done; ask again."));
+            finish(request, untouched.apply(why + ". Nothing was done; retry."));
         }
     }
 
     private String whyLate(PendingRequest request) {
         String behind = request.replacement == null ? "" : request.replacement.behind(this::lag);
-        return behind.isEmpty() ? "the members did not change in time" : "these did not catch up in time: " + behind;
+        return behind.isEmpty()
+                ? "the membership change timed out"
+                : "the new nodes did not catch up in time: " + behind;
     }
 
     private void promoteCaughtUpLearner() {

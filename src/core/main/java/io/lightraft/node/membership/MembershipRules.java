@@ -69,7 +69,7 @@ final class MembershipRules {
         for (NodeId node : request.promote()) {
             Member member = member(node, " Add it first, with " + HowTo.ADD_MEMBER + ".");
             if (now.voters().contains(member.raftId())) {
-                throw new ReplicaException.Rejected("node " + node + " is a voter already.");
+                throw new ReplicaException.Rejected("node " + node + " is already a voter.");
             }
             changes.add(new Change(Kind.ADD_VOTER, member.raftId()));
             if (member.staysLearner()) {
@@ -79,7 +79,7 @@ final class MembershipRules {
         for (NodeId node : request.demote()) {
             Member member = member(node, SEE);
             if (member.staysLearner()) {
-                throw new ReplicaException.Rejected("node " + node + " is a learner already, and stays one.");
+                throw new ReplicaException.Rejected("node " + node + " is already a permanent learner.");
             }
             boolean votes = now.voters().contains(member.raftId());
             changes.add(new Change(votes ? Kind.ADD_LEARNER : Kind.UPDATE, member.raftId()));
@@ -94,7 +94,7 @@ final class MembershipRules {
     private Member member(NodeId node, String advice) {
         Member member = members.find(node.raftId());
         if (member == null || !raft.confState().members().contains(member.raftId())) {
-            throw new ReplicaException.Rejected("node " + node + " is no member." + advice);
+            throw new ReplicaException.Rejected("node " + node + " is not a member." + advice);
         }
         return member;
     }
@@ -109,16 +109,17 @@ final class MembershipRules {
         Member before = members.find(place.raftId());
         Member after = place.completedBy(before);
         if (after.equals(before)) {
-            throw new ReplicaException.Rejected("node " + place.nodeId() + " is a member already"
+            throw new ReplicaException.Rejected("node " + place.nodeId() + " is already a member"
                     + (place.saysNothing() ? "" : ", at these addresses")
-                    + ". If it lost its disk, just start it: it is rebuilt.");
+                    + ". If it lost its disk, just start it: it is rebuilt automatically.");
         }
         if (before != null
                 && place.raftId() == raft.id()
                 && !before.rpcAddress().equals(after.rpcAddress())) {
             // The followers would look for the leader at the new address before the operator has its answer.
-            throw new ReplicaException.Rejected("rpcAddress of node " + place.nodeId() + " can't change while it leads."
-                    + " Let another node lead first, with " + HowTo.LET_LEAD + ".");
+            throw new ReplicaException.Rejected("rpcAddress of node " + place.nodeId()
+                    + " can't be changed while it is the leader. Transfer leadership first, with " + HowTo.LET_LEAD
+                    + ".");
         }
         return after;
     }
@@ -130,8 +131,9 @@ final class MembershipRules {
         }
         Member member = members.find(place.raftId());
         if (!place.completedBy(member).equals(member)) {
-            throw new ReplicaException.Rejected("node " + place.nodeId() + " is a member already, at other addresses."
-                    + " Change these first, with " + HowTo.ADD_MEMBER + ".");
+            throw new ReplicaException.Rejected("node " + place.nodeId()
+                    + " is already a member, with different addresses. Change its addresses first, with "
+                    + HowTo.ADD_MEMBER + ".");
         }
         return true;
     }
@@ -148,16 +150,16 @@ final class MembershipRules {
             }
         }
         if (after.isEmpty()) {
-            throw new ReplicaException.Rejected("no voter would be left. Add another one first.");
+            throw new ReplicaException.Rejected("this change would leave no voter. Add another voter first.");
         }
         List<Long> missing = after.stream()
                 .filter(id -> id != raft.id() && !isConnected.test(id))
                 .toList();
         if (!after.equals(before) && missing.size() >= (after.size() + 1) / 2) {
-            throw new ReplicaException.Busy("there is no connection to " + NodeId.namesOfRaftIds(missing)
-                    + ", and without it the voters would be no majority: no write, and no change of the members, would get"
-                    + " through any more. Start what is missing, or remove it first."
-                    + SEE);
+            throw new ReplicaException.Busy(
+                    "this change would lose quorum: there is no connection to " + NodeId.namesOfRaftIds(missing)
+                            + ". Start or remove the unreachable nodes first."
+                            + SEE);
         }
     }
 
@@ -177,7 +179,7 @@ final class MembershipRules {
                 String owner = taken.putIfAbsent(HostPort.canonical(address), name);
                 if (owner != null && changed.contains(member)) {
                     throw new ReplicaException.Rejected(field + " " + address + " of node " + member.nodeId()
-                            + " is taken: it is the " + owner + ". Give each an address of its own.");
+                            + " is already in use as the " + owner + ". Each address must be unique.");
                 }
             });
         }

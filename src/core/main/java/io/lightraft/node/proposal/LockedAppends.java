@@ -72,7 +72,7 @@ final class LockedAppends<R> implements QueuedWriteLock.Owner<R> {
         }
         if (!queue.isHeld(lock)) {
             return new ReplicaException.NoLeader(
-                    "the transaction was rolled back: it had lost the right to write. Begin it again.");
+                    "the transaction was rolled back: it lost the write lock. Retry the transaction.");
         }
         ProposalReply reply = appender.append(incarnation, LAST_NUMBER - commands.size() + 1, commands);
         return reply == ProposalReply.APPENDED
@@ -92,7 +92,7 @@ final class LockedAppends<R> implements QueuedWriteLock.Owner<R> {
                 first.result.complete(entry.result());
             } else {
                 first.result.completeExceptionally(new ReplicaException.NoLeader(
-                        "the transaction was rolled back: the leader changed. Begin it again."));
+                        "the transaction was rolled back: the leader changed. Retry the transaction."));
             }
         }
     }
@@ -111,9 +111,10 @@ final class LockedAppends<R> implements QueuedWriteLock.Owner<R> {
     }
 
     private void failAsUnknown(String reason) {
-        open.forEach(appended -> appended.result.completeExceptionally(new ReplicaException.OutcomeUnknown(
-                "outcome unknown: " + reason + " while the transaction was being committed. Look whether it took"
-                        + " effect before you repeat it.")));
+        open.forEach(appended ->
+                appended.result.completeExceptionally(new ReplicaException.OutcomeUnknown("outcome unknown: " + reason
+                        + " while the transaction was being committed. Check whether it was applied"
+                        + " before retrying.")));
         open.clear();
     }
 }

@@ -72,7 +72,7 @@ public final class ProposalFlow<R> {
             queue.request(new QueuedWriteLock<>(raft.term(), deadline, granted, loop, lockedAppends));
         } else {
             granted.completeExceptionally(
-                    new ReplicaException.NoLeader("this node does not lead. Nothing was done; ask the leader."));
+                    new ReplicaException.NoLeader("this node is not the leader. Nothing was done; ask the leader."));
         }
     }
 

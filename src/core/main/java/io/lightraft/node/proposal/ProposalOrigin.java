@@ -86,7 +86,7 @@ public final class ProposalOrigin<R> {
         }
         if (pendingCount >= maxPending || pendingBytes + pending.command.length > maxBytes) {
             pending.future.completeExceptionally(new ReplicaException.Busy("busy: " + pendingCount + " writes ("
-                    + pendingBytes + " bytes) wait on this node. Nothing was done; retry a little later."));
+                    + pendingBytes + " bytes) are pending on this node. Nothing was done; retry shortly."));
             return;
         }
         pendingCount++;
@@ -183,16 +183,18 @@ public final class ProposalOrigin<R> {
         return switch (reply) {
             case DISK_FULL ->
                 "disk full on node " + NodeId.ofRaftId(leaderId)
-                        + ", which leads and takes no writes (or another program holds its database, or it can't apply an"
-                        + " entry: its impediment in GET /actuator/raft tells). Nothing was done; make room there, and"
-                        + " retry.";
+                        + ", the leader, so it accepts no writes. Nothing was done; free some disk space there and"
+                        + " retry. If its disk is not full, its database is locked by another program or it can't"
+                        + " apply a log entry: see impediment in its GET /actuator/raft.";
             case UNREADABLE ->
                 "node " + NodeId.ofRaftId(leaderId)
-                        + ", which leads, runs an older release, which can't read this write. Nothing was"
-                        + " done; upgrade that node, or let an upgraded one lead (" + HowTo.LET_LEAD + ").";
-            case TRANSFERRING -> "busy: leadership is being handed over. Nothing was done; retry a little later.";
-            case HELD -> "busy: a transaction was writing until the deadline. Nothing was done; retry a little later.";
-            case BUSY -> "busy: the leader has too many writes under way. Nothing was done; retry a little later.";
+                        + ", the leader, runs an older release that does not support this write. Nothing was"
+                        + " done; upgrade that node, or transfer leadership to an upgraded one (" + HowTo.LET_LEAD
+                        + ").";
+            case TRANSFERRING -> "busy: leadership is being transferred. Nothing was done; retry shortly.";
+            case HELD ->
+                "busy: timed out waiting for a transaction that holds the write lock. Nothing was done; retry shortly.";
+            case BUSY -> "busy: the leader has too many writes in progress. Nothing was done; retry shortly.";
             case APPENDED -> throw new IllegalArgumentException("an appended proposal was not refused");
         };
     }
@@ -201,8 +203,8 @@ public final class ProposalOrigin<R> {
     static @Nullable ReplicaException tooLong(byte[] command) {
         return command.length <= MAX_COMMAND_BYTES
                 ? null
-                : new ReplicaException.Rejected("the write takes " + command.length + " bytes, more than the limit of "
-                        + MAX_COMMAND_BYTES + ". Split it.");
+                : new ReplicaException.Rejected("the write is too large: " + command.length
+                        + " bytes, more than the limit of " + MAX_COMMAND_BYTES + ". Split it into smaller writes.");
     }
 
     /**
@@ -227,8 +229,8 @@ public final class ProposalOrigin<R> {
      */
     void snapshotInstalled() {
         ReplicaException unknown = new ReplicaException.OutcomeUnknown(
-                "outcome unknown: this node was rebuilt from a snapshot while the write was under way. Look whether it"
-                        + " took effect before you repeat it.");
+                "outcome unknown: this node was rebuilt from a snapshot while the write was in progress. Check"
+                        + " whether it was applied before retrying.");
         List<PendingProposal<R>> again = new ArrayList<>();
         for (ProposalWindow<R> window : windows.values()) {
             for (PendingProposal<R> pending : window.abandonUnresolved()) {
@@ -261,8 +263,8 @@ public final class ProposalOrigin<R> {
             for (PendingProposal<R> pending : window.unresolved()) {
                 if (!pending.future.isDone() && isExpired(pending, nowMillis)) {
                     pending.future.completeExceptionally(new ReplicaException.OutcomeUnknown("outcome unknown: the"
-                            + " deadline passed while the write was under way (" + whyNoAnswer.get()
-                            + "). Look whether it took effect before you repeat it."));
+                            + " deadline passed while the write was in progress (" + whyNoAnswer.get()
+                            + "). Check whether it was applied before retrying."));
                 }
             }
         }
@@ -280,14 +282,14 @@ public final class ProposalOrigin<R> {
         notDone(
                 pending,
                 new ReplicaException.NoLeader(
-                        whyNoAnswer.get() + ". Nothing was done; try again, or at another node."));
+                        whyNoAnswer.get() + ". Nothing was done; retry here or on another node."));
     }
 
     private void notDone(PendingProposal<R> pending, ReplicaException why) {
         pending.future.completeExceptionally(
                 pending.mayBeDone
                         ? new ReplicaException.OutcomeUnknown("outcome unknown: this node was rebuilt from a snapshot"
-                                + " while the write was under way, and could not repeat it. Send it again with the"
+                                + " while the write was in progress, and could not retry it. Send it again with the"
                                 + " same idempotency key.")
                         : why);
     }
@@ -309,7 +311,7 @@ public final class ProposalOrigin<R> {
         for (ProposalWindow<R> window : windows.values()) {
             for (PendingProposal<R> pending : window.unresolved()) {
                 pending.future.completeExceptionally(new ReplicaException.OutcomeUnknown(
-                        "outcome unknown: " + reason + " while the write was under way."));
+                        "outcome unknown: " + reason + " while the write was in progress."));
             }
         }
         windows.clear();

@@ -267,7 +267,7 @@ final class WriteQueue<R> {
 
     private static void refuse(QueuedWriteLock<?> late) {
         late.refuse(new ReplicaException.Busy(
-                "busy: others were writing until the deadline. The statement was not run; retry it a little later."));
+                "busy: timed out waiting for other writers. The statement was not run; retry shortly."));
     }
 
     private void park(long from, Frame.Proposals frame, long currentTerm, long nowMillis) {

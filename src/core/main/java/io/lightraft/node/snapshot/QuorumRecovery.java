@@ -140,7 +140,7 @@ public final class QuorumRecovery {
             copies.applyAndStartCluster(unfinished, () -> new Batches(copied.index() + 1), after, plan.lineage());
             StateMachine.AppliedPosition made = state.inspect(unfinished);
             if (!made.equals(after)) {
-                throw new IOException("the recovered state is of " + made + " instead of " + after);
+                throw new IOException("the recovered database is at log position " + made + " instead of " + after);
             }
             files.complete(unfinished, recovered);
             return recovered;

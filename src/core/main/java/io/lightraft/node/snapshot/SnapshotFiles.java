@@ -189,7 +189,7 @@ public final class SnapshotFiles implements SnapshotStore {
         if (!words[0].equals(FORMAT)
                 || words.length != 1 + texts + numbers
                 || !Stream.of(words).skip(1L + texts).allMatch(SnapshotFiles::isLong)) {
-            throw new IOException("the file " + file + " is damaged: it does not hold what a node writes there");
+            throw new IOException("the file " + file + " is damaged: its content is invalid");
         }
         return words;
     }

@@ -103,9 +103,9 @@ public final class SnapshotInstaller {
             files.deleteMarker();
             files.installed(metadata.index());
         } catch (IOException e) {
-            throw new UncheckedIOException("can't install the snapshot of index " + metadata.index(), e);
+            throw new UncheckedIOException("can't install the snapshot at index " + metadata.index(), e);
         }
-        logger.info("installed the snapshot of index {}, term {}", metadata.index(), metadata.term());
+        logger.info("installed the snapshot at index {}, term {}", metadata.index(), metadata.term());
     }
 
     /** Writes the state before the log, so that a log with entries always has the state that they build on. */
@@ -119,7 +119,7 @@ public final class SnapshotInstaller {
                 return first;
             });
         } catch (IOException e) {
-            throw new UncheckedIOException("can't write the first state of the cluster", e);
+            throw new UncheckedIOException("can't write the cluster's initial state", e);
         }
         log.append(append.hardState(), List.of());
         log.installSnapshot(metadata);
@@ -147,11 +147,12 @@ public final class SnapshotInstaller {
         }
         if (applied.index() != marker.index() || applied.term() != marker.term()) {
             logger.warn(
-                    "the snapshot of index {} was not installed before a crash; asking for another", marker.index());
+                    "the snapshot at index {} was not fully installed before a crash; requesting a new one",
+                    marker.index());
             return;
         }
         restartLog(new SnapshotMetadata(applied.confState(), applied.index(), applied.term()));
-        logger.info("finished the installation of the snapshot of index {}", marker.index());
+        logger.info("finished installing the snapshot at index {}", marker.index());
     }
 
     private void restartLog(SnapshotMetadata metadata) {
@@ -170,7 +171,7 @@ public final class SnapshotInstaller {
         try {
             files.saveLeastIndexToVote(index);
         } catch (IOException e) {
-            throw new UncheckedIOException("can't save from which index on this node may vote", e);
+            throw new UncheckedIOException("can't save the log index at which this node may vote again", e);
         }
     }
 }

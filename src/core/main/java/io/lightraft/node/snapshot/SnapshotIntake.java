@@ -38,8 +38,9 @@ public final class SnapshotIntake implements SnapshotReceiver {
             if (content.index() != metadata.index()
                     || content.term() != metadata.term()
                     || !content.confState().equals(metadata.confState())) {
-                throw new IOException("it holds the state of index " + content.index() + ", term " + content.term()
-                        + ", not of " + metadata.index() + ", " + metadata.term());
+                throw new IOException(
+                        "it contains the database at index " + content.index() + ", term " + content.term()
+                                + ", but should be at index " + metadata.index() + ", term " + metadata.term());
             }
         } catch (IOException e) {
             files.delete(staged);

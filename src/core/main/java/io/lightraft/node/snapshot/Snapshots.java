@@ -140,7 +140,7 @@ public final class Snapshots implements AutoCloseable {
 
     /** Makes a snapshot, or returns null if that fails. The follower's next response then makes the core ask again. */
     private @Nullable SnapshotMetadata tryMake() {
-        String what = "can't make a snapshot";
+        String what = "can't create a snapshot";
         try {
             SnapshotMetadata made = make();
             failures.remove(what);
@@ -168,7 +168,7 @@ public final class Snapshots implements AutoCloseable {
         long nanos = System.nanoTime() - start;
         durations.add(nanos);
         logger.info(
-                "made a snapshot of index {} ({} bytes) in {} ms",
+                "created a snapshot at index {} ({} bytes) in {} ms",
                 made.metadata().index(),
                 made.file().toFile().length(),
                 nanos / 1_000_000);
@@ -211,14 +211,14 @@ public final class Snapshots implements AutoCloseable {
 
     private void deliver(Message.InstallSnapshot message) {
         boolean delivered = false;
-        String what = "the snapshot for node " + NodeId.ofRaftId(message.to()) + " did not arrive";
+        String what = "can't send a snapshot to node " + NodeId.ofRaftId(message.to());
         SnapshotFile made = acquire(message.snapshot().metadata().index());
         try {
             if (made != null) {
                 sender.send(message.to(), message, made.file());
                 delivered = true;
                 logger.info(
-                        "node {} has the snapshot of index {}",
+                        "node {} received the snapshot at index {}",
                         NodeId.ofRaftId(message.to()),
                         made.metadata().index());
             }
@@ -280,7 +280,7 @@ public final class Snapshots implements AutoCloseable {
                 })
                 .whenComplete((index, fault) -> {
                     if (fault == null) {
-                        logger.info("the state of this node is that of the snapshot of index {} now", index);
+                        logger.info("this node's database was replaced by the snapshot at index {}", index);
                         listener.stateReplaced();
                     } else {
                         listener.replacementFailed(fault);
@@ -371,7 +371,7 @@ public final class Snapshots implements AutoCloseable {
     private void warnOnce(String what, Throwable e) {
         String reason = String.valueOf(e.getMessage());
         if (!reason.equals(failures.put(what, reason))) {
-            logger.warn("{}, trying again and again: {}", what, reason);
+            logger.warn("{}; will keep retrying: {}", what, reason);
         }
     }
 

@@ -20,17 +20,19 @@ public final class StateLogMismatchException extends RuntimeException {
             return;
         }
         if (applied.index() == 0) {
-            throw new StateLogMismatchException("the database is empty, or was removed, while the raft log beside it"
-                    + " reaches up to entry " + log.lastIndex()
-                    + ". Put the database back, or remove both: then the node is rebuilt from the others.");
+            throw new StateLogMismatchException(
+                    "the database is empty or missing, but the Raft log has entries up to " + log.lastIndex()
+                            + ". Restore the database file, or delete both so that the node is rebuilt from"
+                            + " the others.");
         }
         boolean reaches = applied.index() <= log.lastIndex() && applied.index() >= log.firstIndex() - 1;
         if (!reaches || (applied.index() > 0 && log.term(applied.index()) != applied.term())) {
             throw new StateLogMismatchException("the database was applied up to entry " + applied.index() + " of term "
-                    + applied.term() + ", which is not in the raft log beside it (entries " + log.firstIndex() + " to "
+                    + applied.term() + ", which is not in this node's Raft log (entries " + log.firstIndex()
+                    + " to "
                     + log.lastIndex()
-                    + "). Put the log back, or remove both: then the node is rebuilt from the others, if a majority of them"
-                    + " runs. If not, keep the database: it may have the newest data.");
+                    + "). Restore the log, or delete both so that the node is rebuilt from the others. If no"
+                    + " majority is running, keep the database: it may have the newest data.");
         }
     }
 }

@@ -146,7 +146,7 @@ final class DiskFiles implements LogFiles {
                 target.limit(Math.min(limit, target.position() + CHUNK_BYTES));
                 int count = channel.read(target, at);
                 if (count < 0) {
-                    throw new EOFException("the file ends at " + channel.size());
+                    throw new EOFException("unexpected end of file at offset " + channel.size());
                 }
                 at += count;
             }

@@ -216,7 +216,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
                 return location;
             } catch (DiskFullException full) {
                 if (!listener.awaitDiskSpace(
-                        "disk full: no room for the next segment of the log in " + directory(), !waited)) {
+                        "disk full: not enough space for the next log segment in " + directory(), !waited)) {
                     throw full;
                 }
                 waited = true;

@@ -23,7 +23,7 @@ public record DurableLogOptions(long segmentBytes, long cacheBytes, long loadByt
             throw new IllegalArgumentException("cacheBytes and loadBytes must be positive");
         }
         if (batchBytes < 1 || batchBytes > 512 * MIB) {
-            throw new IllegalArgumentException("batchBytes must lie between 1 and 512 MiB, not " + batchBytes);
+            throw new IllegalArgumentException("batchBytes must be between 1 and 512 MiB, not " + batchBytes);
         }
     }
 

@@ -66,9 +66,7 @@ final class EntryLoader {
         } catch (OutOfMemoryError e) {
             if (shortAt != index) {
                 shortAt = index;
-                log.warn(
-                        "the heap is too small at the moment to read entry {} of the log; trying again. A larger -Xmx helps",
-                        index);
+                log.warn("not enough heap memory to read log entry {}; retrying. Consider raising -Xmx", index);
             }
             LockSupport.parkNanos(PAUSE_NANOS); // others may free memory soon; the caller will ask again
         } catch (IOException | RuntimeException | Error e) {
@@ -122,16 +120,17 @@ final class EntryLoader {
         FrameHeader header = reader.header(offset);
         ByteBuffer body = header == null ? null : reader.body(header, offset);
         if (body == null) {
-            throw store.damaged(segment, offset, "the batch was intact when it was written or last read");
+            throw store.damaged(segment, offset, "a batch that was valid earlier now fails its checksum");
         }
         long before = collector.next();
         try {
             FrameItems.read(body, collector);
         } catch (RuntimeException e) {
-            throw store.damaged(segment, offset, "its checksum is right, its content is not: " + e.getMessage());
+            throw store.damaged(
+                    segment, offset, "the batch has a valid checksum but invalid content: " + e.getMessage());
         }
         if (collector.next() == before) {
-            throw store.damaged(segment, offset, "entry " + before + " is not in it");
+            throw store.damaged(segment, offset, "entry " + before + " is missing from the segment");
         }
     }
 

@@ -67,13 +67,13 @@ final class LogMemory {
         }
         long first = entries.get(0).index();
         if (first <= compacted.index() || first > lastIndex + 1) {
-            throw new IllegalArgumentException(
-                    "entry " + first + " does not fit the log, which goes on from " + compacted + " to " + lastIndex);
+            throw new IllegalArgumentException("entry " + first + " can't be appended to a log that ranges from "
+                    + compacted + " to " + lastIndex);
         }
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
             if (entry.index() != first + i || entry.term() < 1) {
-                throw new IllegalArgumentException("entry " + (first + i) + " expected, not " + entry);
+                throw new IllegalArgumentException("expected log entry " + (first + i) + ", but got " + entry);
             }
         }
     }
@@ -160,7 +160,7 @@ final class LogMemory {
             throw compactedAway(index);
         }
         if (index > lastIndex) {
-            throw new IllegalArgumentException("entry " + index + " lies after the last one, " + lastIndex);
+            throw new IllegalArgumentException("entry " + index + " is beyond the last log index " + lastIndex);
         }
         return index == compacted.index()
                 ? compacted.term()
@@ -183,7 +183,7 @@ final class LogMemory {
             throw compactedAway(low);
         }
         if (high > lastIndex + 1) {
-            throw new IllegalArgumentException("entry " + (high - 1) + " lies after the last one, " + lastIndex);
+            throw new IllegalArgumentException("entry " + (high - 1) + " is beyond the last log index " + lastIndex);
         }
         List<Entry> entries = new ArrayList<>();
         long bytes = 0;
@@ -236,12 +236,13 @@ final class LogMemory {
 
     synchronized Snapshot snapshot() {
         if (snapshot == null || snapshot.metadata().index() < compacted.index()) {
-            throw new TemporarilyUnavailableException("no snapshot is ready that the log goes on from");
+            throw new TemporarilyUnavailableException("no snapshot that covers the compacted log is ready yet");
         }
         return snapshot;
     }
 
     private CompactedException compactedAway(long index) {
-        return new CompactedException("entry " + index + " was compacted away, up to " + compacted.index());
+        return new CompactedException(
+                "entry " + index + " is no longer available: the log was compacted up to " + compacted.index());
     }
 }

@@ -69,7 +69,7 @@ final class LogRecovery {
         long end = replayTail(tail, replay);
         if (!replay.memory.isWhole()) {
             throw StorageException.Damaged.missing(
-                    files.describe(Segment.nameOf(first.number() - 1)), "entries that are still needed are not there");
+                    files.describe(Segment.nameOf(first.number() - 1)), "it held log entries that are still needed");
         }
         DurableState state = new DurableState(replay.hardState, replay.memory.compacted(), replay.memory.last());
         store.deleteBefore(Math.min(replay.memory.oldestNeededSegment(), tail.number()));
@@ -85,7 +85,7 @@ final class LogRecovery {
                 long number = Segment.numberIn(name);
                 if (previous != 0 && number != previous + 1) {
                     throw StorageException.Damaged.missing(
-                            files.describe(Segment.nameOf(previous + 1)), "segments before and after it are there");
+                            files.describe(Segment.nameOf(previous + 1)), "the log segments before and after it exist");
                 }
                 store.add(openSegment(name, number));
                 previous = number;
@@ -100,22 +100,23 @@ final class LogRecovery {
         LogFiles.OpenFile file = files.open(name);
         try {
             if (file.size() < SegmentHeader.BYTES) {
-                throw StorageException.Damaged.at(path, file.size(), "the file was cut off there");
+                throw StorageException.Damaged.at(path, file.size(), "the file is truncated");
             }
             ByteBuffer block = ByteBuffer.allocate(SegmentHeader.BYTES);
             file.read(block, 0);
             SegmentHeader header = SegmentHeader.decode(block, path);
             if (!header.identity().equals(identity)) {
                 throw new StorageException.Foreign("data in " + files.describe("") + " belongs to "
-                        + header.identity().describe() + ", this is " + identity.describe());
+                        + header.identity().describe() + ", but this is " + identity.describe());
             }
             if (header.number() != number) {
-                throw StorageException.Damaged.at(path, 0, "this is segment " + header.number() + " by its header");
+                throw StorageException.Damaged.at(
+                        path, 0, "its header has a different segment number, " + header.number());
             }
             // A crash can't shorten the file: its length was durable before it got its name.
             if (file.size() != header.fileBytes()) {
                 throw StorageException.Damaged.at(
-                        path, file.size(), "the file ends there, but was made " + header.fileBytes() + " bytes long");
+                        path, file.size(), "the file is truncated; expected " + header.fileBytes() + " bytes");
             }
             return new Segment(header, name, file);
         } catch (IOException | RuntimeException e) {
@@ -130,7 +131,7 @@ final class LogRecovery {
         while (lastBatch < next.header().lastBatch()) {
             FrameHeader frame = replayFrame(segment, reader, offset, replay);
             if (frame == null) {
-                throw store.damaged(segment, offset, "a later segment shows that more was written here");
+                throw store.damaged(segment, offset, "the next segment shows that data is missing here");
             }
             offset += FrameHeader.BYTES + frame.length();
         }
@@ -151,16 +152,16 @@ final class LogRecovery {
         }
         if (replay.sealed) {
             throw StorageException.Damaged.missing(
-                    files.describe(Segment.nameOf(tail.number() + 1)), "the segment before it says that it follows");
+                    files.describe(Segment.nameOf(tail.number() + 1)), "the previous log segment refers to it");
         }
         long lastByteSet = reader.lastByteSet(offset);
         if (reader.hasHeaderOfBatch(lastBatch + 2, offset, lastByteSet)) {
             throw store.damaged(
-                    tail, offset, "later batches are there, so this is no torn write at the end of the log");
+                    tail, offset, "valid batches follow, so this is not a torn write at the end of the log");
         }
         if (lastByteSet >= 0) {
             log.warn(
-                    "cut off a torn batch, never acknowledged: bytes {} to {} of {}",
+                    "truncated an incomplete, unacknowledged write at the end of the log: bytes {} to {} of {}",
                     offset,
                     lastByteSet,
                     store.describe(tail));
@@ -199,7 +200,8 @@ final class LogRecovery {
         try {
             replay.frame(body, segment.location(offset));
         } catch (RuntimeException e) {
-            throw store.damaged(segment, offset, "its checksum is right, its content is not: " + e.getMessage());
+            throw store.damaged(
+                    segment, offset, "the batch has a valid checksum but invalid content: " + e.getMessage());
         }
         lastBatch = header.batch();
         chain = header.checksum();

@@ -123,7 +123,7 @@ public final class HttpTransport implements Transport {
     public void start(FrameHandler frameHandler) {
         synchronized (lifecycle) {
             if (handler != null) {
-                throw new IllegalStateException("started twice");
+                throw new IllegalStateException("the transport has already been started");
             }
             if (!closed) {
                 connect(frameHandler);
@@ -150,7 +150,7 @@ public final class HttpTransport implements Transport {
     public byte[] call(NodeId to, String path, byte[] json, Duration timeout) throws IOException {
         PeerLink link = links.get(to.raftId());
         if (link == null) {
-            throw new IOException("node " + to + " is not known here");
+            throw new IOException("node " + to + " has no known address");
         }
         return calls.call(link.peer(), path, json, timeout);
     }
@@ -242,8 +242,8 @@ public final class HttpTransport implements Transport {
         if (!clusterName.equals(config.clusterName())) {
             throw new PeerRefusedException(
                     409,
-                    "this node belongs to the cluster '" + config.clusterName() + "', the sender to '" + clusterName
-                            + "': check [cluster] name and the addresses");
+                    "this node belongs to the cluster '" + config.clusterName() + "', but the sender belongs to '"
+                            + clusterName + "': check [cluster] name and the addresses");
         }
         if (to != config.selfId()) {
             throw new PeerRefusedException(
@@ -296,7 +296,7 @@ public final class HttpTransport implements Transport {
         current.opened(head.from(), head.newestRules());
         current.mathFingerprintReceived(head.from(), head.mathFingerprint());
         log.debug(
-                "Taking a stream of node {} ({}), version {}",
+                "Accepting a stream from node {} ({}), version {}",
                 NodeId.ofRaftId(head.from()),
                 head.lane().label(),
                 head.softwareVersion());
@@ -328,7 +328,7 @@ public final class HttpTransport implements Transport {
             response.getOutputStream().write(end.reason().getBytes(StandardCharsets.UTF_8));
             response.flushBuffer();
         } catch (IOException e) {
-            log.debug("A peer did not take the answer: {}", e.toString());
+            log.debug("Failed to send a response to a peer: {}", e.toString());
         }
     }
 }

@@ -63,7 +63,7 @@ public final class PeerCallServlet extends HttpServlet {
                             Lineage.of(request.getHeader(Lineage.HEADER)))
                     .asked();
         } catch (PeerRefusedException e) {
-            log.debug("Refusing a question from {}: {}", request.getRemoteAddr(), e.reason());
+            log.debug("Refusing a peer request from {}: {}", request.getRemoteAddr(), e.reason());
             HttpTransport.refuse(response, e);
             return;
         } catch (IllegalArgumentException malformed) {
@@ -89,10 +89,10 @@ public final class PeerCallServlet extends HttpServlet {
             response.setContentLength(reply.length);
             response.getOutputStream().write(reply);
         } catch (IOException e) {
-            log.debug("A question of a peer could not be answered: {}", e.toString());
+            log.debug("Failed to answer a peer request: {}", e.toString());
             response.setStatus(HttpServletResponse.SC_BAD_REQUEST);
         } catch (RuntimeException | Error e) { // without an error status, the empty answer would count as a lost one
-            log.error("A question of a peer failed", e);
+            log.error("A peer request failed", e);
             response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
         } finally {
             context.complete();

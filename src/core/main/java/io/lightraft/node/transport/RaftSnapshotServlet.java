@@ -81,12 +81,12 @@ public final class RaftSnapshotServlet extends HttpServlet {
 
     private static byte[] read(HttpServletRequest request, SnapshotHead head) throws IOException, PeerRefusedException {
         if (request.getContentLengthLong() > MAX_PART_BYTES) {
-            throw new PeerRefusedException(413, "a part of a snapshot may have " + MAX_PART_BYTES + " bytes at most");
+            throw new PeerRefusedException(413, "snapshot part is larger than " + MAX_PART_BYTES + " bytes");
         }
         try (InputStream body = request.getInputStream()) {
             byte[] part = body.readNBytes(MAX_PART_BYTES);
             if (part.length > 0 && SnapshotHead.crcOf(new ByteArrayInputStream(part)) != head.partCrc()) {
-                throw new PeerRefusedException(400, "a part of the snapshot was damaged on its way");
+                throw new PeerRefusedException(400, "a part of the snapshot was damaged in transit");
             }
             return part;
         }
@@ -125,7 +125,8 @@ public final class RaftSnapshotServlet extends HttpServlet {
             if (crcOf(staged) != head.fileCrc()) {
                 Files.deleteIfExists(staged);
                 throw new PeerRefusedException(
-                        PeerRefusedException.UNUSABLE, "the snapshot is damaged: its checksum is wrong. Begin anew");
+                        PeerRefusedException.UNUSABLE,
+                        "the snapshot is damaged: its checksum is wrong. Restart the transfer");
             }
             verified(message, staged);
         }
@@ -137,7 +138,9 @@ public final class RaftSnapshotServlet extends HttpServlet {
         long room = Files.getFileStore(directory).getUsableSpace() - MIN_FREE_DISK_BYTES;
         if (bytes > room) {
             throw new PeerRefusedException(
-                    507, "a snapshot of " + (bytes >> 20) + " MiB has no room in " + directory + ": make room there");
+                    507,
+                    "not enough disk space in " + directory + " for a snapshot of " + (bytes >> 20)
+                            + " MiB. Free some space there");
         }
     }
 

@@ -78,7 +78,7 @@ public final class RaftStreamServlet extends HttpServlet {
                 }
                 if (stream.isSuperseded()) {
                     return new PeerRefusedException(
-                            409, "a newer stream has taken this one's place, or its sender was removed");
+                            409, "this stream was replaced by a newer one, or its sender was removed from the cluster");
                 }
                 // A snapshot may have changed this node's lineage since.
                 transport
@@ -90,15 +90,15 @@ public final class RaftStreamServlet extends HttpServlet {
                     stream.deliver(transport.codec().decode(line));
                 }
             }
-            log.debug("The stream of {} ended", name);
+            log.debug("The stream from {} ended", name);
             return ENDED;
         } catch (PeerRefusedException e) {
             return e;
         } catch (ProtocolException e) {
-            log.warn("Closing the stream of {}: {}", name, e.getMessage());
+            log.warn("Closing the stream from {}: {}", name, e.getMessage());
             return new PeerRefusedException(400, String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            log.debug("The stream of {} broke: {}", name, e.toString());
+            log.debug("The stream from {} failed: {}", name, e.toString());
             return ENDED;
         }
     }

@@ -68,7 +68,7 @@ class BackupFormatTests {
 
             assertThatThrownBy(() -> new Restore(cluster.place, BackupOrigin.here("", ""), RestoreProgress.NONE)
                             .run(null, Target.NEWEST, directory.resolve("x")))
-                    .hasMessageContaining("it is of format 2, which this release doesn't know; take a newer release");
+                    .hasMessageContaining("format 2, which this release does not support");
         }
     }
 

@@ -170,7 +170,7 @@ class RestoreTests {
         assertThat(restore(Target.time(time.toEpochMilli())).remarks())
                 .singleElement()
                 .asString()
-                .contains("A clock was set back");
+                .contains("clock was set back");
         assertThat(DetachedState.contentHash(file)).isEqualTo(content);
     }
 
@@ -203,7 +203,7 @@ class RestoreTests {
             setBack.save();
             RestoredState newest = restore(Target.NEWEST);
             assertThat(DetachedState.contentHash(file)).isEqualTo(setBack.content());
-            assertThat(newest.remarks()).singleElement().asString().contains("The place has other histories");
+            assertThat(newest.remarks()).singleElement().asString().contains("Other branches");
             assertThat(restore(Target.time(time.toEpochMilli())).index()).isEqualTo(4);
         }
     }
@@ -244,7 +244,10 @@ class RestoreTests {
         }
         cluster.drop(5);
         cluster.saveLog();
-        assertThat(restore(Target.NEWEST).remarks()).singleElement().asString().contains("no copy of the state yet");
+        assertThat(restore(Target.NEWEST).remarks())
+                .singleElement()
+                .asString()
+                .contains("until it has a database copy");
     }
 
     @Test
@@ -306,7 +309,7 @@ class RestoreTests {
         RestoredState restored = restore(Target.NEWEST);
 
         assertThat(DetachedState.contentHash(file)).isEqualTo(cluster.content());
-        assertThat(restored.remarks()).singleElement().asString().contains("can't be read", "An earlier copy");
+        assertThat(restored.remarks()).singleElement().asString().contains("can't be read", "An earlier database copy");
     }
 
     @Test
@@ -329,7 +332,7 @@ class RestoreTests {
     void aMomentBeforeTheFirstCopyIsRefusedWithTheFirstThatThereIs() throws IOException {
         cluster.save();
         assertThatThrownBy(() -> restore(Target.time(SavedCluster.FIRST_MILLIS - 1)))
-                .hasMessageContaining("begins later: at 2026-12-01T12:00:00.01");
+                .hasMessageContaining("it begins at 2026-12-01T12:00:00.01");
         assertThatThrownBy(() -> restore(Target.index(999))).hasMessageContaining("999 was never saved");
     }
 
@@ -369,7 +372,7 @@ class RestoreTests {
         }
         assertThatThrownBy(
                         () -> trial.run(Archive.read(cluster.place).branches().get(0)))
-                .hasMessageContaining("has other content");
+                .hasMessageContaining("different content hash");
         assertThat(file).doesNotExist();
     }
 }

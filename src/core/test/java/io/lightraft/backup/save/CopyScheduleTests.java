@@ -34,7 +34,7 @@ class CopyScheduleTests {
     void aBranchWithoutACopyGetsOne() {
         assertThat(reason(NOW, 100)).isNull();
         schedule.resetForBranch(null, null, NOW);
-        assertThat(reason(NOW, 100)).contains("none yet");
+        assertThat(reason(NOW, 100)).contains("no copy yet");
     }
 
     @Test
@@ -55,10 +55,10 @@ class CopyScheduleTests {
         assertThat(reason(NOW, 101, 100)).isNull();
         assertThat(reason(NOW, 101, 101)).contains("loaded");
         schedule.resetForBranch(new NewestCopy(100, NOW, new BackupOrigin("test", "a", "2.0", "3.54")), NOW, NOW);
-        assertThat(reason(NOW, 100)).contains("another release");
+        assertThat(reason(NOW, 100)).contains("release has changed");
         schedule.recordCopy(new NewestCopy(100, NOW, HERE));
         schedule.ask();
-        assertThat(reason(NOW, 100)).contains("asked");
+        assertThat(reason(NOW, 100)).contains("requested");
         schedule.recordCopy(new NewestCopy(100, NOW, HERE));
         assertThat(reason(NOW, 100)).isNull();
     }

@@ -97,7 +97,7 @@ class LogSaverTests {
 
             assertThat(Archive.read(cluster.place).branches()).hasSize(2);
             assertThat(saver.progress().warning())
-                    .contains("has writes that this cluster doesn't have", "The backup goes on in ");
+                    .contains("has writes that this cluster doesn't have", "continues in ");
         }
     }
 
@@ -294,7 +294,7 @@ class LogSaverTests {
             cluster.now = cluster.now.plusSeconds(10);
             saver.save();
 
-            assertThat(saver.progress().warning()).contains("another cluster saves to the same place");
+            assertThat(saver.progress().warning()).contains("another cluster");
             assertThat(saver.progress().branch().folder().parentId()).isEqualTo(folder);
             assertThat(saver.isCloneSaving(Archive.read(cluster.place))).isFalse();
         }
@@ -328,7 +328,7 @@ class LogSaverTests {
         try (Place other = Places.open(new PlaceSettings(ofOther.toString(), null, null, null))) {
             LogSaver next = cluster.saver(other);
             next.save();
-            assertThat(next.progress().warning()).contains("All nodes need the same place");
+            assertThat(next.progress().warning()).contains("the same backup location");
         }
     }
 

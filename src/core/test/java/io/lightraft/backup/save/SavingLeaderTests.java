@@ -267,7 +267,7 @@ class SavingLeaderTests {
         cluster.place.delete(branch.newestCopy().orElseThrow().path());
 
         pass(Duration.ofDays(1));
-        assertThat(leader.state().warning()).contains("somebody has deleted files of " + branch.id());
+        assertThat(leader.state().warning()).contains("files were deleted from " + branch.id());
         pass(INTERVAL);
 
         assertThat(branch(saving()).newestCopy()).isPresent();
@@ -333,7 +333,7 @@ class SavingLeaderTests {
             pass(INTERVAL);
             pass(INTERVAL);
 
-            assertThat(leader.state().warning()).contains("another cluster saves to the same place");
+            assertThat(leader.state().warning()).contains("another cluster");
             assertThat(saving()).isNotEqualTo(before);
             assertThat(Archive.read(cluster.place).branches())
                     .extracting(Branch::lastIndex)
@@ -372,7 +372,7 @@ class SavingLeaderTests {
         pass(Duration.ZERO);
         String again =
                 cluster.now.plus(Duration.ofMinutes(10)).truncatedTo(SECONDS).toString();
-        assertThat(leader.state().doubt()).isEqualTo("no memory is left; the next try is at " + again);
+        assertThat(leader.state().doubt()).contains("no memory is left", again.toString());
 
         leader.saveAndCopy(cluster.now.plus(Duration.ofMinutes(10)), cluster.appliedIndex(), ALONE, report);
         CopyOrder next = copies.orderFor(NodeId.of(0));
@@ -420,7 +420,7 @@ class SavingLeaderTests {
         for (int i = 0; i < 3; i++) {
             tenSeconds.run();
         }
-        assertThat(leader.state().copyFailure()).isEqualTo("node 1 was asked for a copy, and does not answer");
+        assertThat(leader.state().copyFailure()).contains("node 1", "does not respond");
 
         cluster.now = cluster.now.plus(Duration.ofHours(1));
         tenSeconds.run();

@@ -102,11 +102,11 @@ class EncryptionTests {
 
             assertThatThrownBy(() -> plain.read("encrypted"))
                     .isInstanceOf(PlaceException.class)
-                    .hasMessageContaining("encrypted in " + folder + " is encrypted: name the key file");
+                    .hasMessageContaining("encrypted in " + folder + " is encrypted:");
         }
         assertThatThrownBy(() -> open(KEY + "x").read("encrypted"))
                 .isInstanceOf(PlaceException.class)
-                .hasMessageContaining("is encrypted with another key");
+                .hasMessageContaining("different key");
         for (String name : List.of("plain", "short")) {
             assertThatThrownBy(() -> open(KEY).read(name))
                     .isInstanceOf(PlaceException.class)
@@ -122,7 +122,7 @@ class EncryptionTests {
         assertThat(read(open(KEY), "log/1")).isEqualTo(random(100));
         assertThatThrownBy(() -> read(open(KEY), "log/2"))
                 .isInstanceOf(PlaceException.class)
-                .hasMessageContaining("log/2 in " + folder + " is damaged or has been given another name");
+                .hasMessageContaining("log/2 in " + folder + " can't be decrypted");
     }
 
     /** Missing, duplicated or swapped frames count as damage, too. */

@@ -31,7 +31,7 @@ class LazyPlaceTests {
     @Test
     void whatMeansNoPlaceIsRefusedAtOnce() {
         assertThatThrownBy(() -> Places.openLate(new PlaceSettings("ftp://host/folder", null, null, null)))
-                .hasMessageContaining("give a folder, or s3://BUCKET/PREFIX");
+                .hasMessageContaining("a folder, or s3://BUCKET/PREFIX");
         assertThatThrownBy(() -> Places.openLate(new PlaceSettings("s3://", null, null, null)))
                 .hasMessageContaining("s3://BUCKET/PREFIX");
     }

@@ -32,7 +32,7 @@ class FileComparisonTests {
     @Test
     void whatStaysDifferentIsToldOnce(CapturedOutput output) {
         ticks(3 * TIMEOUT_TICKS);
-        assertThat(output).containsOnlyOnce("node 2 is in the file and no member");
+        assertThat(output).containsOnlyOnce("node 2 is configured but is not a member");
     }
 
     /** Embedded nodes are added automatically, one after another, so a brief difference is normal. */
@@ -41,6 +41,6 @@ class FileComparisonTests {
         ticks(TIMEOUT_TICKS - 1);
         members.replaced(file);
         ticks(3 * TIMEOUT_TICKS);
-        assertThat(output).doesNotContain("has other nodes");
+        assertThat(output).doesNotContain("differs from the cluster");
     }
 }

@@ -44,10 +44,10 @@ class MemberCodecTests {
             byte[] cut = Arrays.copyOf(bytes, length);
             assertThatThrownBy(() -> MemberCodec.decode(cut))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("end too early");
+                    .hasMessageContaining("truncated");
         }
         assertThatThrownBy(() -> MemberCodec.decode(Arrays.copyOf(bytes, bytes.length + 1)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("too many");
+                .hasMessageContaining("trailing bytes");
     }
 }

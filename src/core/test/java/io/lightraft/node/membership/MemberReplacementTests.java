@@ -91,7 +91,7 @@ class MemberReplacementTests {
         CompletableFuture<Void> late = ask(leader, request);
         assertThatThrownBy(late::join)
                 .hasCauseInstanceOf(ReplicaException.OutcomeUnknown.class)
-                .hasMessageContaining("did not catch up in time: node " + id(spare) + " (nothing was heard of it)")
+                .hasMessageContaining("did not catch up in time: node " + id(spare) + " (no response)")
                 .hasMessageContaining("No member was removed");
         assertThat(members().voters()).contains(old.member.raftId());
         spare.start();
@@ -109,17 +109,17 @@ class MemberReplacementTests {
         assertThatThrownBy(answer::join)
                 .hasCauseInstanceOf(ReplicaException.OutcomeUnknown.class)
                 .hasMessageContaining("the leader changed. No member was removed")
-                .hasMessageContaining("Ask again");
+                .hasMessageContaining("Repeat the same request");
     }
 
     @Test
     void aSenselessRequestIsRefusedBeforeAnyNodeIsAdded() {
         assertThatThrownBy(ask(leader, spareFor(List.of(), List.of(NodeId.of(77))))::join)
                 .hasCauseInstanceOf(ReplicaException.Rejected.class)
-                .hasMessageContaining("node 77 is no member");
+                .hasMessageContaining("node 77 is not a member");
         assertThatThrownBy(ask(leader, spareFor(List.of(NodeId.of(77)), List.of()))::join)
                 .hasCauseInstanceOf(ReplicaException.Rejected.class)
-                .hasMessageContaining("node 77 is no member");
+                .hasMessageContaining("node 77 is not a member");
         assertThat(members().learners()).isEmpty();
         assertThat(members().voters()).hasSize(3);
     }
@@ -131,6 +131,6 @@ class MemberReplacementTests {
         cluster.run(20);
         assertThatThrownBy(ask(leader, MemberRequest.remove(id(old)))::join)
                 .hasCauseInstanceOf(ReplicaException.Busy.class)
-                .hasMessageContaining("under way");
+                .hasMessageContaining("in progress");
     }
 }

@@ -62,15 +62,15 @@ class MembersTests {
         assertThat(changed.differsInFile(6)).as("no member").isFalse();
         assertThat(changed.differences())
                 .contains("of node 1 is state:11, not toml:11")
-                .contains("node 2 is a member and not in the file")
-                .contains("node 5 is in the file and no member")
+                .contains("node 2 is a member but is not configured")
+                .contains("node 5 is configured but is not a member")
                 .doesNotContain("node 0");
     }
 
     @Test
     void tellsWhereANodeIsSoughtThatHasMovedUnlessTheClusterKnows() {
         assertThat(members.describeAddressMismatch(2))
-                .startsWith("lightraft.toml has node 1 at toml:21, and the cluster had it at state:21.");
+                .contains("lightraft.toml has node 1 at toml:21", "recorded it at state:21");
         assertThat(members.describeAddressMismatch(6)).as("no member").isNull();
         members.changed(change(Kind.UPDATE, at(1, "toml")), voters(1L, 2L));
         assertThat(members.describeAddressMismatch(2)).isNull();
@@ -122,7 +122,7 @@ class MembersTests {
         assertThat(restarted.differences()).isEmpty();
 
         restarted.changed(change(Kind.ADD_LEARNER, at(3, "new")), voters(1L, 4L));
-        assertThat(restarted.differences()).isEqualTo("node 3 is a member and not in the file");
+        assertThat(restarted.differences()).isEqualTo("node 3 is a member but is not configured");
         assertThat(restarted.describeAddressMismatch(4)).isNull();
     }
 

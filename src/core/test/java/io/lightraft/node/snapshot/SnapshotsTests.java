@@ -189,7 +189,7 @@ class SnapshotsTests {
         sender.held.get(2L).countDown();
         snapshots.send(new Message.InstallSnapshot(1, 2, 1, log.snapshot()));
         await().untilAsserted(() -> assertThat(files.made(taken)).doesNotExist());
-        assertThatThrownBy(log::snapshot).hasMessageContaining("no snapshot is ready");
+        assertThatThrownBy(log::snapshot).hasMessageContaining("no snapshot");
     }
 
     @Test

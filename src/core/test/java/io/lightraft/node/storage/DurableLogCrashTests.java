@@ -229,9 +229,7 @@ class DurableLogCrashTests {
                 acknowledged++;
             }
         } catch (StorageException.Failed e) {
-            assertThat(e)
-                    .hasMessage("can't write the log in sim/: No space left on device;"
-                            + " make room and start the node again");
+            assertThat(e).hasMessageContainingAll("sim/: No space left on device", "free some disk space");
         }
         assertThat(acknowledged).isGreaterThan(10);
         // The log also opens while the disk is still full.

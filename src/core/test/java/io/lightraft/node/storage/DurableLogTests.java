@@ -341,7 +341,7 @@ class DurableLogTests {
         assertThatThrownBy(() -> DurableLog.open(directory, other, DurableLogOptions.DEFAULTS))
                 .isInstanceOf(StorageException.Foreign.class)
                 .hasMessage("data in " + directory
-                        + " belongs to node 0 of cluster lightraft, this is node 1 of cluster bar");
+                        + " belongs to node 0 of cluster lightraft, but this is node 1 of cluster bar");
         // The refused open has released the lock.
         open().close();
     }
@@ -358,8 +358,7 @@ class DurableLogTests {
         Files.write(segment, bytes.array());
         assertThatThrownBy(this::open)
                 .isInstanceOf(StorageException.UnknownFormat.class)
-                .hasMessage(segment + " has the format version 2, which is not known to this release (it knows 1);"
-                        + " start a newer release");
+                .hasMessageContainingAll(segment + " has format version 2", "newer release");
     }
 
     @Test

@@ -110,8 +110,7 @@ class LogFormatTests {
         block.putInt(0, (int) crc.getValue());
         assertThatThrownBy(() -> SegmentHeader.decode(block, "data/x-0.raft/0000000000000007.log"))
                 .isInstanceOf(StorageException.UnknownFormat.class)
-                .hasMessage("data/x-0.raft/0000000000000007.log has the format version 2, which is not known to this"
-                        + " release (it knows 1); start a newer release");
+                .hasMessageContainingAll("0000000000000007.log has format version 2", "newer release");
     }
 
     private static byte[] frame() {

@@ -67,7 +67,7 @@ class RaftStreamServletTests {
     @Test
     void refusesAStreamOfAnotherCluster() throws IOException {
         StreamHead head = new StreamHead("öther", 1, 2, Lane.BULK, 1, RUN_1, "1.0", 1, "");
-        assertThat(refusal(head, 409)).contains("belongs to the cluster 'test', the sender to '");
+        assertThat(refusal(head, 409)).contains("belongs to the cluster 'test', but the sender");
     }
 
     @Test
@@ -78,8 +78,8 @@ class RaftStreamServletTests {
 
     @Test
     void refusesAnUnknownSenderAndItself() throws IOException {
-        assertThat(refusal(RawStream.head(7, 2, 1, RUN_1), 410)).contains("node 6 is no member");
-        assertThat(refusal(RawStream.head(2, 2, 1, RUN_1), 410)).contains("node 1 is no member");
+        assertThat(refusal(RawStream.head(7, 2, 1, RUN_1), 410)).contains("node 6 is not a member");
+        assertThat(refusal(RawStream.head(2, 2, 1, RUN_1), 410)).contains("node 1 is not a member");
     }
 
     @Test
@@ -97,7 +97,7 @@ class RaftStreamServletTests {
         try (RawStream stream = new RawStream(node.port())) {
             stream.write("POST /raft/stream HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\nLightraft-Protocol: 2\r\n\r\n");
             assertThat(stream.status()).isEqualTo(400);
-            assertThat(stream.rest()).contains("speaks version 1 of the protocol between nodes, the sender 2");
+            assertThat(stream.rest()).contains("protocol version 1", "sender uses version 2");
         }
     }
 
@@ -108,7 +108,7 @@ class RaftStreamServletTests {
         try (RawStream stream = RawStream.open(node.port(), head, Lineage.ORIGINAL)) {
             assertThat(stream.status()).isEqualTo(409);
             assertThat(stream.rest())
-                    .contains("this node and node 0 have data of different clusters")
+                    .contains("this node and node 0 have data from different clusters")
                     .contains("lineages 5cdb2b5e-4f3c-4b0f-8d0c-2f9f5a8a4f11 and original");
         }
         try (RawStream stream = RawStream.open(node.port(), head, "<h1>")) {
@@ -165,8 +165,8 @@ class RaftStreamServletTests {
         try (RawStream newer = open(2, RUN_1)) {
             assertThat(newer.status()).isEqualTo(100);
         }
-        assertThat(refusal(RawStream.head(1, 2, 2, RUN_1), 409)).contains("a newer stream of this lane");
-        assertThat(refusal(RawStream.head(1, 2, 1, RUN_1), 409)).contains("a newer stream of this lane");
+        assertThat(refusal(RawStream.head(1, 2, 2, RUN_1), 409)).contains("replaced by a newer one");
+        assertThat(refusal(RawStream.head(1, 2, 1, RUN_1), 409)).contains("replaced by a newer one");
         assertThat(log).doesNotContain("WARN");
     }
 
@@ -174,7 +174,7 @@ class RaftStreamServletTests {
     void anotherProcessOfTheSameIndexIsRefusedWhileTheFirstLives() throws IOException {
         try (RawStream first = open(1, RUN_1)) {
             assertThat(first.status()).isEqualTo(100);
-            assertThat(refusal(RawStream.head(1, 2, 2, RUN_2), 409)).contains("another process runs as node 0");
+            assertThat(refusal(RawStream.head(1, 2, 2, RUN_2), 409)).contains("already running as node 0");
             first.chunk(heartbeat(1) + "\n");
             await().until(() -> node.received.size() == 1);
         }

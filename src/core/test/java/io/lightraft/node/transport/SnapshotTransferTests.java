@@ -145,14 +145,14 @@ class SnapshotTransferTests {
         newer.put("Lightraft-Snapshot-Format", "2");
         HttpResponse<String> answer = post(newer, new byte[0]);
         assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("start the newer release here");
+        assertThat(answer.body()).contains("upgrade this node");
     }
 
     @Test
     void theSenderHearsOfARefusalAndOfADeadReceiver() throws Exception {
         Message.InstallSnapshot stray = new Message.InstallSnapshot(3, 2, 7, MESSAGE.snapshot());
         SnapshotSender sender = leader.transport.snapshotSender();
-        assertThatThrownBy(() -> sender.send(2, stray, file)).hasMessageContaining("node 2 is no member");
+        assertThatThrownBy(() -> sender.send(2, stray, file)).hasMessageContaining("node 2 is not a member");
         follower.die();
         assertThatThrownBy(() -> sender.send(2, MESSAGE, file)).isInstanceOf(IOException.class);
     }
@@ -200,14 +200,14 @@ class SnapshotTransferTests {
         HttpResponse<String> large =
                 post(new SnapshotHead(TestNode.CLUSTER, MESSAGE, Long.MAX_VALUE, 0, 0, 0), new byte[0]);
         assertThat(large.statusCode()).isEqualTo(507);
-        assertThat(large.body()).contains("make room there");
+        assertThat(large.body()).contains("not enough disk space");
         assertThat(post(new SnapshotHead(TestNode.CLUSTER, MESSAGE, 0, 0, 0, 0), new byte[0])
                         .statusCode())
                 .isEqualTo(400);
     }
 
     @ParameterizedTest
-    @CsvSource({"0,it loses what it gets", "-5,claims -5", "9999999,claims 9999999", "x,makes no sense"})
+    @CsvSource({"0,no progress", "-5,reports -5", "9999999,reports 9999999", "x,invalid response"})
     void theSenderGivesUpOnAReceiverThatMakesNoSense(String have, String message) throws Exception {
         HttpServer stub = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         stub.createContext(SnapshotHead.PATH, exchange -> {

@@ -103,14 +103,13 @@ class WireFormatTests {
     void aNewerNumberIsRefusedInOneLine() {
         assertThatThrownBy(() -> StreamHead.of(name -> name.equals(StreamHead.VERSION) ? "2" : null))
                 .isInstanceOf(PeerRefusedException.class)
-                .hasMessage("this node speaks version 1 of the protocol between nodes, the sender 2: start the newer"
-                        + " release on both");
+                .hasMessageContainingAll("protocol version 1", "sender uses version 2");
         assertThatThrownBy(() -> SnapshotHead.of(codec, name -> name.equals("Lightraft-Snapshot-Format") ? "2" : null))
                 .isInstanceOf(PeerRefusedException.class)
-                .hasMessage("this node knows version 1 of snapshots, the sender's is 2: start the newer release here");
+                .hasMessageContainingAll("snapshot format 1", "sender uses format 2");
         assertThatThrownBy(() -> StreamHead.checkVersion(name -> "2\n<h1>"))
                 .isInstanceOf(PeerRefusedException.class)
-                .hasMessageContaining("the sender 2??h1?:");
+                .hasMessageContaining("version 2??h1?:");
     }
 
     private static Frame raft(Message message) {

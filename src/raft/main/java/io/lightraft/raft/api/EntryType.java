@@ -30,7 +30,7 @@ public enum EntryType {
             case 0 -> NORMAL;
             case 1 -> CONF_CHANGE;
             case 2 -> CONF_CHANGE_V2;
-            default -> throw new IllegalArgumentException("no type of entry has the number " + number);
+            default -> throw new IllegalArgumentException("unknown log entry type " + number);
         };
     }
 }

@@ -40,7 +40,7 @@ public record ConfChange(boolean legacy, Transition transition, List<Change> cha
                 case 0 -> AUTO;
                 case 1 -> JOINT_IMPLICIT;
                 case 2 -> JOINT_EXPLICIT;
-                default -> throw new IllegalArgumentException("no transition has the number " + number);
+                default -> throw new IllegalArgumentException("unknown membership transition " + number);
             };
         }
     }
@@ -70,7 +70,7 @@ public record ConfChange(boolean legacy, Transition transition, List<Change> cha
                 case 1 -> REMOVE;
                 case 2 -> UPDATE;
                 case 3 -> ADD_LEARNER;
-                default -> throw new IllegalArgumentException("no kind of change has the number " + number);
+                default -> throw new IllegalArgumentException("unknown membership change type " + number);
             };
         }
     }
@@ -81,7 +81,8 @@ public record ConfChange(boolean legacy, Transition transition, List<Change> cha
     public ConfChange {
         changes = List.copyOf(changes);
         if (legacy && (changes.size() != 1 || transition != Transition.AUTO)) {
-            throw new IllegalArgumentException("a legacy change holds exactly one change and no transition");
+            throw new IllegalArgumentException(
+                    "a legacy membership change must have exactly one change and no transition");
         }
     }
 

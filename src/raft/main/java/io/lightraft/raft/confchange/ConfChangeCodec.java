@@ -38,7 +38,7 @@ final class ConfChangeCodec {
 
     static ConfChange decode(EntryType type, byte[] bytes) {
         if (type == EntryType.NORMAL) {
-            throw new IllegalArgumentException("not a membership change");
+            throw new IllegalArgumentException("the log entry is not a membership change");
         }
         if (bytes.length == 0) {
             return ConfChange.leaveJoint();
@@ -46,7 +46,7 @@ final class ConfChangeCodec {
         ByteBuffer data = ByteBuffer.wrap(bytes);
         byte version = data.get();
         if (version != VERSION) {
-            throw new IllegalArgumentException("a change of the members has format version " + (version & 0xff)
+            throw new IllegalArgumentException("a membership change has format version " + (version & 0xff)
                     + ", which is not known to this release (it knows " + VERSION + "); start a newer release");
         }
         try {

@@ -175,14 +175,16 @@ public record Configuration(ConfState confState, SortedMap<Long, Progress> progr
                 named.forEach(id -> require(members.containsKey(id), "no progress for " + id));
             }
             for (long id : learnersNext) {
-                require(outgoing.contains(id), id + " is to become a learner, but does not vote in the outgoing half");
-                require(!member(id).isLearner(), id + " is to become a learner, but is one already");
+                require(outgoing.contains(id), id + " is a pending learner, but not a voter in the outgoing config");
+                require(!member(id).isLearner(), id + " is a pending learner, but is already a learner");
             }
             for (long id : learners) {
                 require(!outgoing.contains(id) && !incoming.contains(id), id + " is both voter and learner");
                 require(member(id).isLearner(), id + " is a learner, but not tracked as one");
             }
-            require(!outgoing.isEmpty() || learnersNext.isEmpty(), "learners are held back outside a joint config");
+            require(
+                    !outgoing.isEmpty() || learnersNext.isEmpty(),
+                    "pending learners are only allowed in a joint config");
         }
     }
 }

@@ -20,8 +20,8 @@ import java.util.List;
 public final class RaftLog {
 
     private static final String SET_BACK =
-            ". A disk has lost what it had acknowledged, or an old copy of it was put back."
-                    + " Find the node that has all data, stop the others, and see docs/recovery.md";
+            ". A disk lost acknowledged writes, or was restored from an old copy. Find the node that has all data,"
+                    + " stop the others, and see docs/recovery.md";
 
     /** Stands for the term of an entry that is compacted, or not there yet. */
     public static final long UNKNOWN_TERM = -1;
@@ -65,7 +65,7 @@ public final class RaftLog {
      */
     public void start(long knownCommit, long appliedIndex) {
         long commit = Math.max(Math.max(knownCommit, appliedIndex), committed);
-        Invariant.check(commit <= lastIndex(), "commit ", commit, " lies past the end of the log, ", lastIndex());
+        Invariant.check(commit <= lastIndex(), "commit index ", commit, " is beyond the last log index ", lastIndex());
         committed = commit;
         if (appliedIndex > 0) {
             appliedTo(appliedIndex, 0);
@@ -84,7 +84,7 @@ public final class RaftLog {
 
     public long lastTerm() {
         long term = termAt(lastIndex());
-        Invariant.check(term != UNKNOWN_TERM, "the last entry, ", lastIndex(), ", has no term");
+        Invariant.check(term != UNKNOWN_TERM, "the term of the last log entry (", lastIndex(), ") is unknown");
         return term;
     }
 
@@ -120,7 +120,7 @@ public final class RaftLog {
                 follower - 1,
                 " has committed entries up to ",
                 index,
-                ", and this one, which leads, only up to ",
+                ", but the log of this node, the leader, ends at ",
                 lastIndex(),
                 SET_BACK);
     }
@@ -207,12 +207,12 @@ public final class RaftLog {
         if (index > committed) {
             Invariant.check(
                     index <= lastIndex(),
-                    "commit ",
+                    "commit index ",
                     index,
-                    " lies past the end of the log, ",
+                    " is beyond the last log index ",
                     lastIndex(),
-                    ": this node has lost what it had acknowledged, as with an older copy of its data. Remove these, and"
-                            + " start it again");
+                    ": this node has lost acknowledged entries, perhaps because its data was restored from an older"
+                            + " copy. Delete its data and restart it");
             committed = index;
         }
     }
@@ -252,7 +252,7 @@ public final class RaftLog {
 
     /** Like {@link #entries}, but only up to {@code high} (exclusive). */
     List<Entry> slice(long low, long high, long maxBytes) {
-        Invariant.check(low <= high && high <= lastIndex() + 1, "no entries [", low, ", ", high, ")");
+        Invariant.check(low <= high && high <= lastIndex() + 1, "log range [", low, ", ", high, ") is out of bounds");
         if (low < firstIndex()) {
             throw new LogStorage.CompactedException("entry " + low + " was compacted");
         }
@@ -371,7 +371,7 @@ public final class RaftLog {
                 applied <= index && index <= committed,
                 "applied ",
                 index,
-                " out of [applied ",
+                " is outside the range [applied ",
                 applied,
                 ", committed ",
                 committed,

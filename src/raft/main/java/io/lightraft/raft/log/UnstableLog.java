@@ -77,7 +77,7 @@ public final class UnstableLog {
                 low,
                 ", ",
                 high,
-                ") out of [",
+                ") are outside the range [",
                 offset,
                 ", ",
                 offset + entries.size(),

@@ -39,7 +39,7 @@ final class Leader extends RoleBehaviour {
     void start() {
         Progress self = state.tracker.progress(state.id());
         if (self == null) {
-            throw new InvariantViolation("elected, but no member");
+            throw new InvariantViolation("this node was elected leader but is not a cluster member");
         }
         self.becomeReplicate();
         self.recentActive(true);

@@ -130,7 +130,7 @@ final class LogReplication {
         } catch (LogStorage.TemporarilyUnavailableException e) {
             return false;
         }
-        Invariant.check(!snapshot.isEmpty(), "the log was compacted, but there is no snapshot for ", to);
+        Invariant.check(!snapshot.isEmpty(), "the log was compacted, but there is no snapshot to send to Raft id ", to);
         peer.becomeSnapshot(snapshot.metadata().index());
         state.outbox.send(new Message.InstallSnapshot(state.id(), to, state.term(), snapshot));
         return true;

@@ -34,7 +34,7 @@ public final class Outbox {
             afterPersisting.add(message);
             return;
         }
-        Invariant.check(message.to() != selfId, "message to itself: ", message);
+        Invariant.check(message.to() != selfId, "a node must not send a message to itself: ", message);
         messages.add(message);
     }
 

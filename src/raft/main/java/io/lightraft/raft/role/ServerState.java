@@ -72,7 +72,7 @@ public final class ServerState {
 
     /** Starts a pre-vote. It is only a poll, so term, vote and timer stay as they are (thesis §9.6). */
     void becomePreCandidate(String reason) {
-        Invariant.check(role != Role.LEADER, "a leader does not become a pre-candidate");
+        Invariant.check(role != Role.LEADER, "invalid transition from leader to pre-candidate");
         Role from = role;
         leaderId = 0;
         enter(Role.PRE_CANDIDATE, new Candidate(this, true));
@@ -80,7 +80,7 @@ public final class ServerState {
     }
 
     void becomeCandidate(String reason) {
-        Invariant.check(role != Role.LEADER, "a leader does not become a candidate");
+        Invariant.check(role != Role.LEADER, "invalid transition from leader to candidate");
         Role from = role;
         reset(term + 1);
         vote = config.id();
@@ -89,7 +89,7 @@ public final class ServerState {
     }
 
     void becomeLeader(String reason) {
-        Invariant.check(role == Role.CANDIDATE, "only a candidate becomes the leader, not a ", role);
+        Invariant.check(role == Role.CANDIDATE, "invalid transition to leader from ", role);
         Role from = role;
         reset(term);
         leaderId = config.id();
@@ -105,7 +105,7 @@ public final class ServerState {
     }
 
     private void reset(long nextTerm) {
-        Invariant.check(nextTerm >= term, "the term went back from ", term, " to ", nextTerm);
+        Invariant.check(nextTerm >= term, "the term decreased from ", term, " to ", nextTerm);
         if (nextTerm != term) {
             term = nextTerm;
             vote = 0;
@@ -127,7 +127,8 @@ public final class ServerState {
     }
 
     void grantVote(long candidate) {
-        Invariant.check(vote == 0 || vote == candidate, "second vote in term ", term, ": ", vote, ", ", candidate);
+        Invariant.check(
+                vote == 0 || vote == candidate, "this node voted twice in term ", term, ": ", vote, ", ", candidate);
         timer.restart();
         vote = candidate;
     }

@@ -26,7 +26,7 @@ public final class Inflights {
     /** Records that an append up to {@code lastIndex} was sent. Must not be called when {@link #isFull}. */
     public void add(long lastIndex, long payloadBytes) {
         if (isFull()) {
-            throw new IllegalStateException("cannot add to a full window");
+            throw new IllegalStateException("too many append messages are in flight");
         }
         appends.addLast(new Append(lastIndex, payloadBytes));
         bytes += payloadBytes;

@@ -102,7 +102,7 @@ public final class Progress {
     /** Records that an append was sent with this many entries, starting at {@code nextIndex}. */
     public void sentEntries(int entries, long payloadBytes) {
         if (state == ProgressState.SNAPSHOT) {
-            throw new IllegalStateException("an append was sent to a peer that waits for a snapshot");
+            throw new IllegalStateException("an append was sent to a peer that is waiting for a snapshot");
         }
         if (state == ProgressState.PROBE) {
             // An empty probe does not pause: it may only have carried a commit index.

@@ -83,7 +83,8 @@ class ArchiveCommandsTests {
         Files.delete(backup.resolve(branch.pieces().get(5).path()));
 
         assertThat(run("backups", backup).text()).contains("index 2 to 6", "missing in the log: entry 7");
-        assertThat(run("restore", backup, restored).text()).contains("entry 7 of the log", "--index 6 gives the state");
+        assertThat(run("restore", backup, restored).text())
+                .contains("entry 7 of the log", "--index 6 restores the state");
         assertThat(run("restore", backup, "--index", 6, restored).exitCode()).isZero();
         assertThat(run("backups", backup, "--check").exitCode()).isEqualTo(1);
     }
@@ -96,8 +97,8 @@ class ArchiveCommandsTests {
 
         Said checked = run("backups", backup, "--check");
         assertThat(checked.exitCode()).isEqualTo(1);
-        assertThat(checked.text()).contains("NOT GOOD", last + " can't be read: it breaks off", "index 2 to 7");
-        assertThat(run("restore", backup, restored).text()).contains(last, "--index 7 gives the state");
+        assertThat(checked.text()).contains("NOT GOOD", last + " can't be read: it is truncated", "index 2 to 7");
+        assertThat(run("restore", backup, restored).text()).contains(last, "--index 7 restores the state");
     }
 
     @Test
@@ -109,7 +110,7 @@ class ArchiveCommandsTests {
         assertThat(run("restore", backup, restored))
                 .satisfies(said -> assertThat(said.exitCode()).isZero())
                 .satisfies(said -> assertThat(said.text())
-                        .contains(newest + " can't be read", "An earlier copy was taken", "the state of index 8"));
+                        .contains(newest + " can't be read", "An earlier database copy", "the state of index 8"));
     }
 
     @Test
@@ -118,7 +119,7 @@ class ArchiveCommandsTests {
             Files.delete(backup.resolve(copy.path()));
         }
         assertThat(run("backups", backup, "--check").exitCode()).isEqualTo(1);
-        assertThat(run("restore", backup, restored).text()).contains("there is no copy of the state");
+        assertThat(run("restore", backup, restored).text()).contains("no database copy");
         assertThat(restored).doesNotExist();
     }
 
@@ -140,7 +141,10 @@ class ArchiveCommandsTests {
             List<Object> place = new ArrayList<>(List.of(backup));
             place.addAll(List.of(words));
             assertThat(run(command, place.toArray()).text())
-                    .contains("several clusters", "--branch " + other + " is of shop", branch.id() + " is of test");
+                    .contains(
+                            "several clusters",
+                            "--branch " + other + " belongs to cluster shop",
+                            branch.id() + " belongs to cluster test");
         }
         assertThat(run("restore", "--lightraft.config=" + config, restored).exitCode())
                 .isZero();
@@ -158,7 +162,8 @@ class ArchiveCommandsTests {
             arguments.addAll(List.of(words));
             Said refused = run("restore", arguments.toArray());
             assertThat(refused.exitCode()).isEqualTo(1);
-            assertThat(refused.text()).contains("no backup of cluster shop", "--branch " + branch.id() + " is of test");
+            assertThat(refused.text())
+                    .contains("no backup of cluster shop", "--branch " + branch.id() + " belongs to cluster test");
 
             arguments.addAll(List.of("--branch", branch.id()));
             assertThat(run("restore", arguments.toArray()).exitCode()).isZero();

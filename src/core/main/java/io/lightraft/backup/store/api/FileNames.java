@@ -14,7 +14,7 @@ public final class FileNames {
 
     public static void check(String name) {
         if (!isValid(name)) {
-            throw new IllegalArgumentException("no name of a piece of a backup: '" + name + "'");
+            throw new IllegalArgumentException("invalid backup file name: '" + name + "'");
         }
     }
 }

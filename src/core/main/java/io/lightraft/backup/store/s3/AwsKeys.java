@@ -52,8 +52,8 @@ final class AwsKeys {
         if (id.isEmpty() != secret.isEmpty()) {
             throw PlaceException.permanent(
                     id.isEmpty()
-                            ? SECRET + " is set, and " + ID + " is not"
-                            : ID + " is set, and " + SECRET + " is not",
+                            ? SECRET + " is set, but " + ID + " is not"
+                            : ID + " is set, but " + SECRET + " is not",
                     null);
         }
         if (!id.isEmpty()) {
@@ -80,12 +80,11 @@ final class AwsKeys {
             content = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
         } catch (NoSuchFileException e) {
             throw PlaceException.permanent(
-                    "there are no keys for the store: set " + ID + " and " + SECRET + ", or write them into " + file,
-                    e);
+                    "no S3 credentials found: set " + ID + " and " + SECRET + ", or write them into " + file, e);
         } catch (IOException e) {
             throw PlaceException.permanent(
-                    "the user " + System.getProperty("user.name") + " can't read " + file
-                            + ", where the keys for the store should be: " + e.getMessage(),
+                    "the user " + System.getProperty("user.name") + " can't read " + file + " for the S3 credentials: "
+                            + e.getMessage(),
                     e);
         }
         Map<String, String> values = new HashMap<>();

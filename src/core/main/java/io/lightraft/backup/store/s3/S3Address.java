@@ -40,11 +40,13 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
         String bucket = parts[0];
         if (!bucket.matches("[A-Za-z0-9][A-Za-z0-9._-]+")) {
             throw PlaceException.permanent(
-                    "a bucket is named as s3://BUCKET/PREFIX, with letters, digits, '-' and '.' in BUCKET", null);
+                    "invalid S3 location: expected s3://BUCKET/PREFIX, with only letters, digits, '-' and"
+                            + " '.' in BUCKET",
+                    null);
         }
         String prefix = parts.length == 1 ? "" : parts[1].replaceFirst("/+$", "");
         if (Arrays.stream(prefix.split("/")).anyMatch(part -> part.equals(".") || part.equals(".."))) {
-            throw PlaceException.permanent(to + " has a part '.' or '..', which HTTP has no way to say", null);
+            throw PlaceException.permanent(to + " is invalid: an S3 path can't contain the segments '.' or '..'", null);
         }
         String region = first(settings.region(), environment, "AWS_REGION", "AWS_DEFAULT_REGION");
         String endpoint = first(settings.endpoint(), environment, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
@@ -71,7 +73,8 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
 
     private static HttpUrl amazon(String region) throws PlaceException {
         if (!region.matches("[A-Za-z0-9-]+")) {
-            throw PlaceException.permanent("'" + region + "' is not a region, such as eu-central-1", null);
+            throw PlaceException.permanent(
+                    "'" + region + "' is not a valid region; expected a name such as eu-central-1", null);
         }
         return HttpUrl.get("https://s3." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : ""));
     }
@@ -83,8 +86,8 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
                 || url.fragment() != null
                 || !url.username().isEmpty()) {
             throw PlaceException.permanent( // don't quote the endpoint: it may contain a secret
-                    "the endpoint of the store is not written as https://HOST or https://HOST:PORT. (Keys belong into"
-                            + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or into ~/.aws/credentials.)",
+                    "invalid S3 endpoint: expected https://HOST or https://HOST:PORT. (Credentials belong in"
+                            + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or in ~/.aws/credentials.)",
                     null);
         }
         return url;

@@ -231,7 +231,7 @@ final class S3Client implements AutoCloseable {
     PlaceException notAStore() {
         return PlaceException.permanent(
                 address.url().host() + ":" + address.url().port()
-                        + " doesn't answer as an S3 store does: correct the endpoint",
+                        + " did not return a valid S3 response: correct the endpoint",
                 null);
     }
 
@@ -241,15 +241,15 @@ final class S3Client implements AutoCloseable {
         if (isOfCertificates(failure)) {
             return PlaceException.permanent(
                     what + "Java doesn't trust the certificate of " + host
-                            + ": add its authority to Java's, or to a file that -Djavax.net.ssl.trustStore names ("
+                            + ": add its CA to Java's trust store, or to the one set by -Djavax.net.ssl.trustStore ("
                             + failure.getMessage() + ")",
                     failure);
         }
         return PlaceException.temporary(
                 what
                         + (failure instanceof UnknownHostException
-                                ? "no host " + host + " is known: check the endpoint or region, and the network"
-                                : host + " can't be reached or breaks off: " + failure.getMessage()),
+                                ? "unknown host " + host + ": check the endpoint or region, and the network"
+                                : host + " can't be reached or closed the connection: " + failure.getMessage()),
                 failure);
     }
 

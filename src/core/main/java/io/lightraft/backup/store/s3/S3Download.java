@@ -48,7 +48,7 @@ final class S3Download extends InputStream {
                 total = response.body().contentLength();
                 buffer = new byte[total == UNKNOWN ? BUFFER : (int) Math.min(total, BUFFER)];
                 if (total == UNKNOWN && response.header("Transfer-Encoding") == null) {
-                    throw new IOException("the answer doesn't say where it ends");
+                    throw new IOException("the S3 response has no valid length");
                 }
             } else if (response.code() != PARTIAL) {
                 in.skipNBytes(received); // this store ignores the range and sends the whole object
@@ -114,7 +114,7 @@ final class S3Download extends InputStream {
             while (limit < buffer.length) {
                 int bytes = in.read(buffer, limit, buffer.length - limit);
                 if (bytes < 0) {
-                    return received + limit < total ? new EOFException("the answer ended early") : null;
+                    return received + limit < total ? new EOFException("the S3 response was truncated") : null;
                 }
                 limit += bytes;
             }

@@ -81,10 +81,10 @@ final class S3Exception extends IOException {
         if (status == 403 && clockIsAhead != null && clockIsAhead.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
             return "this machine's clock is " + clockIsAhead.abs().toMinutes() + " minutes "
                     + (clockIsAhead.isNegative() ? "behind" : "ahead of") + " that of " + host
-                    + ", which takes 15 at most: set it right";
+                    + ", which allows at most 15: correct the clock";
         }
         if (code.equals("RequestTimeTooSkewed")) {
-            return "this machine's clock differs from that of " + host + " by more than 15 minutes: set it right";
+            return "this machine's clock differs from that of " + host + " by more than 15 minutes: correct the clock";
         }
         if (code.equals("NoSuchBucket")) {
             return host + " has no bucket '" + address.bucket()
@@ -93,7 +93,7 @@ final class S3Exception extends IOException {
         boolean elsewhere =
                 status == 301 || status == 307 || status == 308 || code.equals("AuthorizationHeaderMalformed");
         if (elsewhere && !region.isEmpty() && !region.equals(address.region())) {
-            return "the bucket '" + address.bucket() + "' is in region " + region + ", and not in " + address.region()
+            return "the bucket '" + address.bucket() + "' is in region " + region + ", not in " + address.region()
                     + ": set the region";
         }
         if (elsewhere) {
@@ -101,17 +101,18 @@ final class S3Exception extends IOException {
                     + ": correct the endpoint or region (" + getMessage() + ")";
         }
         if (code.equals("SignatureDoesNotMatch")) {
-            return "the secret of key " + key + " is not the right one";
+            return "the secret for access key " + key + " is wrong";
         }
         if (isOfKeysThatRanOut()) {
-            return "the key " + key + " is unknown to " + host + " or has run out: renew it (" + getMessage() + ")";
+            return "the access key " + key + " is unknown to " + host + " or has expired: renew it (" + getMessage()
+                    + ")";
         }
         if (status == 403 || status == 401) {
-            return "the key " + key + " has no permission. It needs to list the bucket '" + address.bucket()
+            return "the access key " + key + " has no permission. It needs to list the bucket '" + address.bucket()
                     + "' and to read, write and delete its objects (" + getMessage() + ")";
         }
         if (code.isEmpty()) {
-            return host + " doesn't answer as an S3 store does: correct the endpoint (" + getMessage() + ")";
+            return host + " did not return a valid S3 response: correct the endpoint (" + getMessage() + ")";
         }
         return String.valueOf(getMessage());
     }

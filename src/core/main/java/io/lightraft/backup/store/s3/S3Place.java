@@ -73,7 +73,8 @@ public final class S3Place implements Place {
             String next = page.value("NextContinuationToken");
             if (next.isEmpty() || next.equals(query.put("continuation-token", next))) {
                 throw PlaceException.permanent(
-                        address.url().host() + " gives only the beginning of its list, and no way to the rest", null);
+                        address.url().host() + " returned a truncated object listing without a continuation token",
+                        null);
             }
         }
     }

@@ -55,7 +55,7 @@ public final class FrameItems {
                 case RESTART -> reader.restart(new LogPoint(body.getLong(), body.getLong()));
                 case COMPACTION -> reader.compaction(new LogPoint(body.getLong(), body.getLong()));
                 case SEAL -> reader.seal();
-                default -> throw new IllegalArgumentException("unknown item of kind " + kind);
+                default -> throw new IllegalArgumentException("unknown log record type " + kind);
             }
         }
     }
@@ -66,7 +66,7 @@ public final class FrameItems {
         long index = body.getLong();
         int length = body.getInt();
         if (length < 0 || length > body.remaining()) {
-            throw new IllegalArgumentException("entry " + index + " is said to have " + length + " bytes");
+            throw new IllegalArgumentException("entry " + index + " has an invalid length of " + length + " bytes");
         }
         byte[] data = new byte[length];
         body.get(data);

@@ -57,11 +57,11 @@ public record SegmentHeader(
         }
         block.position(CRC_BYTES);
         if (block.getLong() != MAGIC) {
-            throw StorageException.Damaged.at(file, 0, "this is no segment of a Lightraft log");
+            throw StorageException.Damaged.at(file, 0, "the file is not a Lightraft log segment");
         }
         int version = block.getInt();
         if (version != FORMAT_VERSION) {
-            throw new StorageException.UnknownFormat(file + " has the format version " + version
+            throw new StorageException.UnknownFormat(file + " has format version " + version
                     + ", which is not known to this release (it knows " + FORMAT_VERSION + "); start a newer release");
         }
         return new SegmentHeader(
@@ -86,7 +86,7 @@ public record SegmentHeader(
     private static void putString(ByteBuffer block, String value) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MAX_NAME_BYTES) {
-            throw new IllegalArgumentException("a name of more than " + MAX_NAME_BYTES + " bytes: " + value);
+            throw new IllegalArgumentException("name is longer than " + MAX_NAME_BYTES + " bytes: " + value);
         }
         block.putShort((short) bytes.length).put(bytes);
     }

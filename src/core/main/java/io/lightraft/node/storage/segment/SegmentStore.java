@@ -60,7 +60,7 @@ public final class SegmentStore {
     public Segment get(long number) {
         Segment segment = segments.get(number);
         if (segment == null) {
-            throw new IllegalStateException("segment " + number + " is not there");
+            throw new IllegalStateException("log segment " + number + " does not exist");
         }
         return segment;
     }
@@ -108,7 +108,7 @@ public final class SegmentStore {
             }
             warned = true;
             // The storage thread tries again when it needs the segment, and reports what is wrong then.
-            log.warn("can't prepare the next segment in {}: {}", files.describe(""), e.getMessage());
+            log.warn("can't prepare the next log segment in {}: {}", files.describe(""), e.getMessage());
         } finally {
             preparing.set(false);
         }

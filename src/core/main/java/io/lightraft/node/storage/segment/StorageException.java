@@ -61,7 +61,7 @@ public abstract sealed class StorageException extends RuntimeException {
          */
         public static Failed of(String what, Throwable cause) {
             String reason = reasonOf(cause);
-            String remedy = DiskFullException.meansFull(reason) ? "; make room and start the node again" : "";
+            String remedy = DiskFullException.meansFull(reason) ? "; free some disk space and restart the node" : "";
             return new Failed(what + ": " + reason + remedy, cause);
         }
 

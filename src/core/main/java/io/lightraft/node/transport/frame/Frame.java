@@ -35,7 +35,7 @@ public sealed interface Frame {
 
         public Proposals {
             if (timeoutMillis.size() != commands.size()) {
-                throw new IllegalArgumentException("each command needs its timeout");
+                throw new IllegalArgumentException("the number of timeouts must equal the number of commands");
             }
         }
 

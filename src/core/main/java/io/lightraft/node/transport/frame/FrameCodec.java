@@ -86,7 +86,7 @@ public final class FrameCodec {
     public void encode(Frame frame, OutputStream out) {
         Object content = frame instanceof Frame.Raft raft ? raft.message() : frame;
         if (!WireNames.KINDS.containsKey(content.getClass())) {
-            throw new IllegalArgumentException(content.getClass() + " is for the node's own workers, not for peers");
+            throw new IllegalArgumentException(content.getClass() + " is a local message and can't be sent to a peer");
         }
         try (JsonGenerator generator = writer.createGenerator(out)) {
             writer.writeValue(generator, content);
@@ -108,11 +108,11 @@ public final class FrameCodec {
             if (content instanceof Frame frame) {
                 return frame;
             }
-            throw new ProtocolException("a line that is no frame");
+            throw new ProtocolException("invalid frame in the peer stream");
         } catch (JacksonException e) {
             // The message may quote what the peer sent, and it goes to the log.
             String reason = e.getOriginalMessage().replaceAll("\\p{Cntrl}", "?");
-            throw new ProtocolException("a line that is no frame: %.200s".formatted(reason), e);
+            throw new ProtocolException("invalid frame in the peer stream: %.200s".formatted(reason), e);
         }
     }
 

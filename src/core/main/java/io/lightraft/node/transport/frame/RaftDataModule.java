@@ -89,7 +89,7 @@ final class RaftDataModule extends SimpleModule {
             in.nextToken();
             byte[] data = read(in, context);
             if (in.nextToken() != JsonToken.END_ARRAY) {
-                throw new IllegalArgumentException("an entry has four parts");
+                throw new IllegalArgumentException("an encoded log entry must have four fields");
             }
             return new Entry(term, index, type, data);
         }

@@ -38,7 +38,7 @@ final class ReplyLetters {
             return LETTERS.entrySet().stream()
                     .filter(each -> each.getValue() == letter)
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("no reply has the letter " + letter))
+                    .orElseThrow(() -> new IllegalArgumentException("unknown proposal reply code " + letter))
                     .getKey();
         }
     }

@@ -75,11 +75,13 @@ public final class Lineage {
         if (!fits(theirs)) {
             throw new PeerRefusedException(
                     409,
-                    "this node and node " + NodeId.ofRaftId(from) + " have data of different clusters (lineages "
+                    "this node and node " + NodeId.ofRaftId(from) + " have data from different clusters (lineages "
                             + own.get()
                             + " and "
-                            + theirs + "): one began without the other, or was recovered from the data of one node."
-                            + " Stop the node that has what may go, empty its data, start it and add it to the members");
+                            + theirs
+                            + "): one cluster was created without the other node, or was recovered from a single"
+                            + " node. Decide which data to keep. Then stop the other node, delete its data, restart"
+                            + " it and add it as a member");
         }
     }
 }

@@ -41,7 +41,7 @@ public final class OtherClusters {
         return lastCalls.isEmpty()
                 ? null
                 : NodeId.namesOfRaftIds(lastCalls.keySet())
-                        + ": data of another cluster than this node's. What was written there is not here. Look at the rows of"
-                        + " both before you empty either (docs/members.md)";
+                        + ": data from a different cluster, whose writes this node does not have. Inspect both"
+                        + " databases before you delete either (docs/members.md)";
     }
 }

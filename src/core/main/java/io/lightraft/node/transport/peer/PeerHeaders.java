@@ -30,7 +30,8 @@ public final class PeerHeaders {
     }
 
     public static PeerRefusedException malformed(String what) {
-        return new PeerRefusedException(400, "this is no request of a Lightraft node: bad header, " + what);
+        return new PeerRefusedException(
+                400, "not a valid request from a Lightraft node; missing or invalid header: " + what);
     }
 
     /** URL-encodes a text, as a header can't carry every character that a name may have. */

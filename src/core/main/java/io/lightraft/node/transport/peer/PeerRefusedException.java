@@ -42,7 +42,8 @@ public final class PeerRefusedException extends Exception {
         return new PeerRefusedException(
                 NOT_A_MEMBER,
                 "node " + NodeId.ofRaftId(id)
-                        + " is no member of the cluster, and not in " + HowTo.NAME_NODES + " here. Add it with "
+                        + " is not a member of the cluster, and is not listed in " + HowTo.NAME_NODES
+                        + " on this node. Add it with "
                         + HowTo.ADD_MEMBER + HowTo.UNLESS_COUNTED,
                 false,
                 appliedIndex);
@@ -50,7 +51,7 @@ public final class PeerRefusedException extends Exception {
 
     /** Refuses a stream that was delayed on its way, while its sender has opened another. */
     public static PeerRefusedException staleStream() {
-        return new PeerRefusedException(409, "there has been a newer stream of this lane", true, 0);
+        return new PeerRefusedException(409, "this stream was replaced by a newer one from the same node", true, 0);
     }
 
     /** This node's applied index if the refusal is {@link #notAMember}; otherwise 0. */

@@ -78,7 +78,7 @@ public final class HttpSnapshotSender implements SnapshotSender {
     public void send(long to, Message.InstallSnapshot message, Path file) throws IOException {
         Peer peer = peers.apply(to);
         if (peer == null) {
-            throw new IOException("node " + NodeId.ofRaftId(to) + " is not known");
+            throw new IOException("node " + NodeId.ofRaftId(to) + " has no known address");
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             long bytes = channel.size();
@@ -96,8 +96,8 @@ public final class HttpSnapshotSender implements SnapshotSender {
                 have = post(peer, part(whole, have, part), part);
                 sent += part.length;
                 if (have <= before && ++setbacks > MAX_SETBACKS) {
-                    throw new IOException("the receiver has " + have + " of " + bytes + " bytes, after it had " + before
-                            + ": it loses what it gets");
+                    throw new IOException("the snapshot transfer makes no progress: the receiver has " + have + " of "
+                            + bytes + " bytes, after it had " + before);
                 }
                 keepPace(start, sent);
             }
@@ -127,11 +127,12 @@ public final class HttpSnapshotSender implements SnapshotSender {
             }
             long have = Long.parseLong(answer);
             if (have < 0 || have > head.fileBytes()) {
-                throw new IOException("the receiver claims " + have + " of " + head.fileBytes() + " bytes");
+                throw new IOException(
+                        "invalid snapshot offset: the receiver reports " + have + " of " + head.fileBytes() + " bytes");
             }
             return have;
         } catch (NumberFormatException e) {
-            throw new IOException("the answer makes no sense", e);
+            throw new IOException("invalid response from the snapshot receiver", e);
         }
     }
 
@@ -146,7 +147,7 @@ public final class HttpSnapshotSender implements SnapshotSender {
             TimeUnit.NANOSECONDS.sleep(dueNanos - System.nanoTime());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node stops");
+            throw new InterruptedIOException("the node is stopping");
         }
     }
 }

@@ -75,8 +75,8 @@ public record SnapshotHead(
         if (!version.equals(Integer.toString(FORMAT_VERSION))) {
             throw new PeerRefusedException(
                     400,
-                    "this node knows version " + FORMAT_VERSION + " of snapshots, the sender's is "
-                            + version.replaceAll("\\W", "?") + ": start the newer release here");
+                    "this node supports snapshot format " + FORMAT_VERSION + ", but the sender uses format "
+                            + version.replaceAll("\\W", "?") + ": upgrade this node");
         }
         try {
             byte[] line = required(header, MESSAGE).getBytes(StandardCharsets.US_ASCII);

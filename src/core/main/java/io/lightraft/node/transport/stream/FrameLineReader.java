@@ -48,7 +48,7 @@ public final class FrameLineReader {
             return line;
         }
         if (in.getBuffer().size() > maxLineBytes) {
-            throw new ProtocolException("a line longer than " + maxLineBytes + " bytes");
+            throw new ProtocolException("a line in the peer stream is longer than " + maxLineBytes + " bytes");
         }
         return null;
     }

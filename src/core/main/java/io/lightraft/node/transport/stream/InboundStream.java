@@ -54,7 +54,7 @@ public final class InboundStream {
         }
         if (frame instanceof Frame.Raft raft && raft.message().to() != selfId) {
             throw new ProtocolException(
-                    "a message to the raft id " + raft.message().to() + ", but this is " + selfId);
+                    "received a message for Raft id " + raft.message().to() + ", but this node has Raft id " + selfId);
         }
         link.delivered(frame);
         handler.received(head.from(), frame);

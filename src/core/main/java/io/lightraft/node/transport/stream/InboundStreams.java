@@ -96,8 +96,8 @@ public final class InboundStreams {
             if (other.silentNanos() < timeoutNanos) {
                 throw new PeerRefusedException(
                         409,
-                        "another process runs as node " + NodeId.ofRaftId(head.from())
-                                + ": give each process an index of its own, and stop a machine that was replaced");
+                        "another process is already running as node " + NodeId.ofRaftId(head.from())
+                                + ": give each process a unique node index, and stop any machine that was replaced");
             }
         }
     }

@@ -179,7 +179,7 @@ public final class PeerLink {
             deathReported = true;
         }
         log.info(
-                "Node {} is gone: its stream ended and {}:{} refuses connections",
+                "Node {} is down: its stream ended and {}:{} refuses connections",
                 peer.nodeId(),
                 peer.host(),
                 peer.port());

@@ -123,7 +123,7 @@ final class StreamBody extends RequestBody {
         }
         if (line.size() > config.maxLineBytes()) {
             log.error(
-                    "Dropping a frame of {} bytes to node {}: a line may have {}",
+                    "Dropping a frame of {} bytes to node {}: the limit is {} bytes",
                     line.size(),
                     link.peer().nodeId(),
                     config.maxLineBytes());
@@ -149,7 +149,7 @@ final class StreamBody extends RequestBody {
         long silentMillis = (now - (heard ? heardAt : acceptedAt)) / 1_000_000;
         if (silentMillis > silenceMillis) {
             silenceMillis = Math.min(IDLE_TIMEOUT_MILLIS, silenceMillis * 2);
-            throw new IOException("nothing heard from it for " + silentMillis + " ms");
+            throw new IOException("no response from the peer for " + silentMillis + " ms");
         }
     }
 }

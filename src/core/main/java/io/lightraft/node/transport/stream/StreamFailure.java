@@ -24,13 +24,10 @@ public record StreamFailure(String reason, int status, boolean refused, boolean 
         }
         if (e instanceof UnknownHostException) {
             // The message is only the host name if the JVM has cached the failed lookup.
-            return of("its name is not known: " + String.valueOf(e.getMessage()).replaceFirst(":.*", ""));
+            return of("unknown host: " + String.valueOf(e.getMessage()).replaceFirst(":.*", ""));
         }
         // OkHttp's message for every timeout is "timeout".
-        return of(
-                e instanceof SocketTimeoutException
-                        ? "no progress within the time allowed"
-                        : String.valueOf(e.getMessage()));
+        return of(e instanceof SocketTimeoutException ? "timed out" : String.valueOf(e.getMessage()));
     }
 
     static StreamFailure answered(int status, String text) {

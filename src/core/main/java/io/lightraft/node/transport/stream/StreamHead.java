@@ -107,8 +107,8 @@ public record StreamHead(
         if (!version.equals(Integer.toString(PROTOCOL_VERSION))) {
             throw new PeerRefusedException(
                     400,
-                    "this node speaks version " + PROTOCOL_VERSION + " of the protocol between nodes, the sender "
-                            + version.replaceAll("\\W", "?") + ": start the newer release on both");
+                    "this node uses peer protocol version " + PROTOCOL_VERSION + ", but the sender uses version "
+                            + version.replaceAll("\\W", "?") + ": run the newer release on both nodes");
         }
     }
 }

@@ -91,7 +91,10 @@ final class StreamSender {
     void send(Frame frame, boolean canWait) {
         // Without a stream the loss is reported before the first line of the next one.
         if (!queue.offer(frame, canWait) && up) {
-            log.warn("The queue to node {} ({}) is full; dropping", link.peer().nodeId(), lane.label());
+            log.warn(
+                    "The send queue for node {} ({}) is full; dropping messages",
+                    link.peer().nodeId(),
+                    lane.label());
             handler.unreachable(link.peer().id());
         }
     }
@@ -103,7 +106,7 @@ final class StreamSender {
      */
     void peerOpened() {
         if (up && (System.nanoTime() - upSinceNanos) / 1_000_000 > config.electionTimeoutMillis()) {
-            cancelReason = "the node has connected anew";
+            cancelReason = "the peer has reconnected";
             cancelStream();
         } else {
             queue.wake();
@@ -167,7 +170,7 @@ final class StreamSender {
      */
     private static void logUnexpected(Throwable failure) {
         try {
-            log.error("Sending failed unexpectedly; trying on", failure);
+            log.error("Sending to a peer failed unexpectedly; retrying", failure);
         } catch (OutOfMemoryError e) {
             // Soon there is memory again.
         }
@@ -255,7 +258,7 @@ final class StreamSender {
             if (failure.refused() && (lane == Lane.CONTROL || failure.status() != PeerRefusedException.NOT_A_MEMBER)) {
                 log.warn("Node {} refuses our stream ({}): {}", link.peer().nodeId(), lane.label(), failure.reason());
             } else {
-                logEvent((wasUp ? "is lost: " : "can't be opened yet: ") + failure.reason());
+                logEvent((wasUp ? "was lost: " : "can't be opened yet: ") + failure.reason());
             }
         }
         if (wasUp || failures == 1) {

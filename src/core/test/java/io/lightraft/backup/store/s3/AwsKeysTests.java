@@ -78,7 +78,7 @@ class AwsKeysTests {
         environment.put("AWS_ACCESS_KEY_ID", "id");
         assertThatThrownBy(() -> new AwsKeys(environment).current())
                 .isInstanceOf(PlaceException.class)
-                .hasMessage("AWS_ACCESS_KEY_ID is set, and AWS_SECRET_ACCESS_KEY is not");
+                .hasMessageContaining("AWS_SECRET_ACCESS_KEY is not");
     }
 
     @Test

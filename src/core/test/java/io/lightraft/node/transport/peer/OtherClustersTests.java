@@ -15,7 +15,7 @@ class OtherClustersTests {
         assertThat(others.alarm()).isNull();
         others.called(3);
         others.called(1);
-        assertThat(others.alarm()).startsWith("node 0, node 2: data of another cluster than this node's.");
+        assertThat(others.alarm()).startsWith("node 0, node 2: data from a different cluster");
     }
 
     @Test

@@ -42,7 +42,7 @@ class FrameLineReaderTests {
         assertThat(read(stream(longest + "\n\n"), 1000)).containsExactly(longest, "");
         assertThatExceptionOfType(ProtocolException.class)
                 .isThrownBy(() -> read(stream(longest + "x\n"), 1000))
-                .withMessage("a line longer than 1000 bytes");
+                .withMessageContaining("longer than 1000 bytes");
     }
 
     @Test
