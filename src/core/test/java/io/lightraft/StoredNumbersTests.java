@@ -28,7 +28,7 @@ class StoredNumbersTests {
         assertThat(encoded(Transition.JOINT_EXPLICIT, Kind.UPDATE)).containsExactly(2, 2);
         assertThat(encoded(Transition.AUTO, Kind.ADD_LEARNER)).containsExactly(0, 3);
         assertThat(Setting.values())
-                .as("a new setting needs the steps in docs/formats.md, \"A new setting of sessions\"")
+                .as("a new setting needs the steps in docs/contributing.md, \"A new session setting\"")
                 .extracting(setting -> setting.pragma() + " "
                         + Settings.NONE.with(setting, true).bits())
                 .containsExactlyInAnyOrder(

@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DocumentationTests {
 
     private static final Pattern TEST_NAME = Pattern.compile("`(?:([A-Z]\\w*[a-z](?:Tests|IT))|(?=#))(?:#(\\w+))?`");
+    private static final Pattern CODE_NAME = Pattern.compile(
+            "`(?:io\\.lightraft\\.)?((?:raft|common|node|sql|backup|server|app|cli|embedded|jdbc)(?:\\.[a-z0-9]+)*(?:\\.[A-Z]\\w+)?)[.`]");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(?:#[^)]*)?\\)");
     private static final Pattern SECTION_LINK = Pattern.compile("\\]\\(([^)#:]*)#([^)]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -51,6 +53,21 @@ class DocumentationTests {
         assertThat(missing)
                 .as("tests that %s names and that are not there", document)
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ARCHITECTURE.md", "docs/api.md", "docs/contributing.md", "docs/formats.md"})
+    void everyPackageAndClassThatIsNamedExists(String document) throws IOException {
+        assertThat(CODE_NAME.matcher(Files.readString(Path.of(document))).results())
+                .extracting(name -> name.group(1))
+                .isNotEmpty()
+                .allMatch(DocumentationTests::isInMainSources);
+    }
+
+    private static boolean isInMainSources(String name) {
+        return Stream.of("raft", "core", "server", "jdbc", "starter")
+                .map(module -> "src/" + module + "/main/java/io/lightraft/" + name.replace('.', '/'))
+                .anyMatch(path -> Files.isDirectory(Path.of(path)) || Files.exists(Path.of(path + ".java")));
     }
 
     @ParameterizedTest

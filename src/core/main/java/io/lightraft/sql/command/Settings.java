@@ -14,7 +14,7 @@ public record Settings(int bits) {
 
     /**
      * A setting, named after its SQLite pragma. The bits are part of the command format. Every setting is off by
-     * default and in older commands. Before adding one, read "A new setting of sessions" in {@code docs/formats.md}.
+     * default and in older commands. Before adding one, read "A new session setting" in {@code docs/contributing.md}.
      */
     public enum Setting {
         FOREIGN_KEYS(1),

@@ -28,7 +28,7 @@ import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new kind of command must be added to the codec and to the code that runs commands; see docs/formats.md. */
+/** A new kind of command must be added to the codec and to the code that runs commands; see docs/contributing.md. */
 class EveryCommandTests {
 
     private static final UUID LONG_COMMAND = new UUID(1, 2);
