@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -30,8 +31,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks the dependencies between packages against ARCHITECTURE.md. */
-@AnalyzeClasses(packages = "io.lightraft", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.lightraft", importOptions = ArchitectureTests.MainCode.class)
 class ArchitectureTests {
+
+    static final class MainCode implements ImportOption {
+        @Override
+        public boolean includes(Location location) {
+            return !location.contains("/test-classes/") && !location.contains("-tests.jar");
+        }
+    }
 
     private static final String PROJECT = "io.lightraft";
     private static final String ROOT = PROJECT + ".";

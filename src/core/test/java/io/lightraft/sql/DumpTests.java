@@ -10,13 +10,11 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.text.StatementScanner;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,9 +38,8 @@ class DumpTests {
     @TempDir
     Path directory;
 
-    static Stream<Arguments> dumps() throws IOException, URISyntaxException {
-        Path folder = Path.of(Objects.requireNonNull(DumpTests.class.getResource("/compatibility/both/dumps"))
-                .toURI());
+    static Stream<Arguments> dumps() throws IOException {
+        Path folder = Path.of("src/it/test/resources/compatibility/both/dumps");
         List<Path> files;
         try (Stream<Path> all = Files.list(folder)) {
             files = all.filter(file -> !Files.exists(Path.of(file.toString().replace(".sql", ".means.sql"))))

@@ -44,8 +44,13 @@ import org.springframework.util.unit.DataSize;
 
 /** The actuator and {@code /admin}. They live in a child context that starts once the node is serving. */
 @Configuration(proxyBeanMethods = false)
-// With an application's or the tests' libraries on the class path, Spring would try to configure a DataSource.
-@EnableAutoConfiguration(excludeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+// With an application's or the tests' libraries on the class path, Spring would configure a DataSource or a second
+// node.
+@EnableAutoConfiguration(
+        excludeName = {
+            "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+            "io.lightraft.embedded.LightraftAutoConfiguration"
+        })
 @Import({ActuatorConfiguration.class, AdminConfiguration.class})
 class ManagementConfiguration {
 

@@ -52,7 +52,11 @@ abstract class HttpApiTestBase {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration(excludeName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+    @EnableAutoConfiguration(
+            excludeName = {
+                "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+                "io.lightraft.embedded.LightraftAutoConfiguration"
+            })
     @Import(ActuatorConfiguration.class)
     static class Management {}
 

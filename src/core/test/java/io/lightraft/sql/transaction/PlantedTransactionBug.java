@@ -63,15 +63,15 @@ enum PlantedTransactionBug {
             "",
             "transaction.ResumeTests#whatIsExpensiveToRepeatTakesTheWriteLock"),
     A_FAILED_MEMBER_MOVES_THE_BASE(
-            "state/EntryRunner.java",
+            "apply/EntryRunner.java",
             "? after.ran()",
             "? !after.results().isEmpty()",
-            "state.GroupApplyTests#aMemberThatIsNotAppliedTakesTheLaterOnesWithIt"),
+            "apply.GroupApplyTests#aMemberThatIsNotAppliedTakesTheLaterOnesWithIt"),
     VERSION_4_CHANGES_ITS_MEANING(
             "command/Rules.java",
             "return areAtLeast(5);",
             "return areAtLeast(4);",
-            "state.GroupApplyTests#underVersion4AFailedTransactionStillMovesTheBase"),
+            "apply.GroupApplyTests#underVersion4AFailedTransactionStillMovesTheBase"),
     THE_CHECK_CONTINUES_WITHOUT_A_SQLITE_TRANSACTION(
             "transaction/GroupCheck.java",
             "return undo(shared);",
@@ -93,12 +93,12 @@ enum PlantedTransactionBug {
             "trigger -> false",
             "transaction.LoneTransactionTests#everyFormOfInsertAnswersAsInSqlite"),
     A_READ_OF_A_VIRTUAL_TABLE_MAY_WRITE(
-            "state/PlainQueries.java", "\"VOpen\"", "\"\"", "transaction.ResumeTests#aReadCannotWrite"),
+            "apply/PlainQueries.java", "\"VOpen\"", "\"\"", "transaction.ResumeTests#aReadCannotWrite"),
     A_PLAN_THAT_DEPENDS_ON_THE_CLOCK_IS_KEPT(
-            "state/StatementRunner.java",
+            "apply/StatementRunner.java",
             "functions.clockReads() == clockReads",
             "true",
-            "state.CachedPlansTests#aPlanThatDependsOnTheClockIsNotKept");
+            "apply.CachedPlansTests#aPlanThatDependsOnTheClockIsNotKept");
 
     final String source;
     final String original;
