@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.hibernate;
 
 import java.util.Map;
+import org.hibernate.Version;
 import org.hibernate.boot.registry.StandardServiceInitiator;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
 import org.hibernate.dialect.Dialect;
@@ -12,16 +13,19 @@ import org.hibernate.service.spi.ServiceRegistryImplementor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Substitutes {@link LightraftDialect} where Hibernate would choose the community's SQLite dialect for this driver. A
- * plain {@link DialectResolver} service would win or lose against the community's by the order of the class path.
+ * Chooses {@link LightraftDialect} for this driver. A plain {@link DialectResolver} service would win or lose against
+ * the one of the community dialects by the order of the class path.
  */
 public final class DialectContributor implements ServiceContributor {
-
-    private static final String COMMUNITY_DIALECT = "org.hibernate.community.dialect.SQLiteDialect";
 
     @Override
     public void contribute(StandardServiceRegistryBuilder registry) {
         registry.addInitiator(new Initiator());
+    }
+
+    /** Earlier releases lack methods that the dialect calls. They get the community dialect, if it is there. */
+    private static boolean isSupported(String version) {
+        return !version.matches("6\\.[0-4]\\..*");
     }
 
     private static final class Initiator implements StandardServiceInitiator<DialectResolver> {
@@ -41,11 +45,10 @@ public final class DialectContributor implements ServiceContributor {
 
         @Override
         public @Nullable Dialect resolveDialect(DialectResolutionInfo info) {
-            Dialect dialect = standard.resolveDialect(info);
-            boolean replaces = dialect != null
-                    && dialect.getClass().getName().equals(COMMUNITY_DIALECT)
-                    && String.valueOf(info.getDriverName()).startsWith("Lightraft");
-            return replaces ? LightraftDialect.of(info) : dialect;
+            return String.valueOf(info.getDriverName()).startsWith("Lightraft")
+                            && isSupported(Version.getVersionString())
+                    ? new LightraftDialect(info)
+                    : standard.resolveDialect(info);
         }
     }
 }

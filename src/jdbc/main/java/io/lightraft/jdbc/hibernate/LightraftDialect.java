@@ -1,45 +1,107 @@
 package io.lightraft.jdbc.hibernate;
 
-import org.hibernate.LockMode;
-import org.hibernate.LockOptions;
-import org.hibernate.community.dialect.SQLiteDialect;
-import org.hibernate.community.dialect.SQLiteSqlAstTranslator;
+import java.sql.SQLException;
+import org.hibernate.ScrollMode;
+import org.hibernate.boot.model.FunctionContributions;
+import org.hibernate.boot.model.TypeContributions;
+import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.dialect.Dialect;
+import org.hibernate.dialect.NationalizationSupport;
+import org.hibernate.dialect.NullOrdering;
+import org.hibernate.dialect.identity.IdentityColumnSupport;
+import org.hibernate.dialect.identity.IdentityColumnSupportImpl;
+import org.hibernate.dialect.pagination.LimitHandler;
+import org.hibernate.dialect.pagination.LimitOffsetLimitHandler;
+import org.hibernate.dialect.temptable.TemporaryTableExporter;
+import org.hibernate.dialect.unique.UniqueDelegate;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
+import org.hibernate.engine.jdbc.env.spi.NameQualifierSupport;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.query.spi.QueryOptions;
+import org.hibernate.exception.ConstraintViolationException;
+import org.hibernate.exception.ConstraintViolationException.ConstraintKind;
+import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
+import org.hibernate.exception.spi.ViolatedConstraintNameExtractor;
+import org.hibernate.mapping.Table;
+import org.hibernate.query.sqm.CastType;
+import org.hibernate.query.sqm.TrimSpec;
+import org.hibernate.service.ServiceRegistry;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.SqlAstTranslatorFactory;
 import org.hibernate.sql.ast.spi.StandardSqlAstTranslatorFactory;
 import org.hibernate.sql.ast.tree.Statement;
-import org.hibernate.sql.ast.tree.select.SelectStatement;
 import org.hibernate.sql.exec.spi.JdbcOperation;
-import org.hibernate.sql.exec.spi.JdbcParameterBindings;
+import org.hibernate.tool.schema.spi.Exporter;
+import org.hibernate.tool.schema.spi.TableMigrator;
+import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
+import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SQLite's dialect, plus {@code FOR UPDATE} for every pessimistic lock mode. NOWAIT and SKIP LOCKED wait too: there is
- * one lock for the whole database, so they would fail or skip because of writes to unrelated rows.
+ * Hibernate's dialect for Lightraft. It stores values as the community's SQLite dialect does.
+ *
+ * <p>Every pessimistic lock mode sends {@code FOR UPDATE}. NOWAIT and SKIP LOCKED wait too: there is one lock for the
+ * whole database, so they would fail or skip because of writes to unrelated rows.
  */
-public class LightraftDialect extends SQLiteDialect {
+public class LightraftDialect extends Dialect {
 
-    private static final String FOR_UPDATE = " for update";
+    private static final DatabaseVersion SQLITE = DatabaseVersion.make(3, 46);
+    private static final int MAX_PARAMETERS = 32_766;
+    private static final String CONSTRAINT_FAILED = "constraint failed: ";
+
+    private final ConnectionTraits traits;
 
     /** For applications that name the dialect, and don't let Hibernate read the database's metadata. */
-    public LightraftDialect() {}
+    public LightraftDialect() {
+        super(SQLITE);
+        traits = ConnectionTraits.DEFAULT;
+    }
 
     public LightraftDialect(DialectResolutionInfo info) {
         super(info);
-    }
-
-    /** Returns a plain {@link Dialect}, so that callers can be loaded without the community dialects. */
-    static Dialect of(DialectResolutionInfo info) {
-        return new LightraftDialect(info);
+        traits = ConnectionTraits.of(info.getDatabaseMetadata());
     }
 
     @Override
-    public String getForUpdateString() {
-        return FOR_UPDATE;
+    protected String columnType(int code) {
+        return switch (code) {
+            case SqlTypes.FLOAT -> "float";
+            case SqlTypes.TIMESTAMP, SqlTypes.TIMESTAMP_WITH_TIMEZONE -> "timestamp";
+            case SqlTypes.TIME_WITH_TIMEZONE -> "time";
+            case SqlTypes.BINARY, SqlTypes.VARBINARY -> "blob";
+            default -> super.columnType(code);
+        };
+    }
+
+    /** For schema validation. SQLite has one type for integers and one for texts, which also holds dates. */
+    @Override
+    public boolean equivalentTypes(int mapped, int actual) {
+        return super.equivalentTypes(mapped, actual)
+                || isInteger(mapped) && isInteger(actual)
+                || (isText(mapped) || SqlTypes.isTemporalType(mapped)) && isText(actual)
+                || SqlTypes.isBinaryType(mapped) && actual == SqlTypes.BLOB;
+    }
+
+    private static boolean isInteger(int code) {
+        return SqlTypes.isIntegral(code) || code == SqlTypes.BOOLEAN;
+    }
+
+    private static boolean isText(int code) {
+        return SqlTypes.isCharacterOrClobType(code);
+    }
+
+    @Override
+    public void contributeTypes(TypeContributions contributions, ServiceRegistry services) {
+        super.contributeTypes(contributions, services);
+        contributions.contributeJdbcType(BlobJdbcType.PRIMITIVE_ARRAY_BINDING);
+        contributions.contributeJdbcType(ClobJdbcType.STRING_BINDING);
+        DateTimeTypes.contribute(contributions, services, traits);
+    }
+
+    @Override
+    public void initializeFunctionRegistry(FunctionContributions contributions) {
+        super.initializeFunctionRegistry(contributions);
+        SqliteFunctions.register(contributions, traits);
     }
 
     @Override
@@ -47,37 +109,249 @@ public class LightraftDialect extends SQLiteDialect {
         return new StandardSqlAstTranslatorFactory() {
             @Override
             protected <T extends JdbcOperation> SqlAstTranslator<T> buildTranslator(
-                    SessionFactoryImplementor sessionFactory, Statement statement) {
-                return new LockingTranslator<>(sessionFactory, statement);
+                    SessionFactoryImplementor factory, Statement statement) {
+                return new SqliteTranslator<>(factory, statement, traits);
             }
         };
     }
 
-    /** Appends the clause to the outermost query. Hibernate's own hooks for it differ between its releases. */
-    private static final class LockingTranslator<T extends JdbcOperation> extends SQLiteSqlAstTranslator<T> {
+    @Override
+    public String getLowercaseFunction() {
+        return traits.unicodeCase() ? "unicode_lower" : "lower";
+    }
 
-        private final Statement outermost;
-        private boolean locks;
+    @Override
+    public String trimPattern(TrimSpec side, boolean isWhitespace) {
+        String function = side == TrimSpec.LEADING ? "ltrim" : side == TrimSpec.TRAILING ? "rtrim" : "trim";
+        return function + (isWhitespace ? "(?1)" : "(?1,?2)");
+    }
 
-        LockingTranslator(SessionFactoryImplementor sessionFactory, Statement statement) {
-            super(sessionFactory, statement);
-            outermost = statement;
+    @Override
+    public String castPattern(CastType from, CastType to) {
+        if (from == CastType.BOOLEAN && to == CastType.STRING) {
+            return super.castPattern(CastType.INTEGER_BOOLEAN, to);
         }
+        return super.castPattern(from, to);
+    }
 
-        @Override
-        @SuppressWarnings({"deprecation", "removal"}) // Hibernate 6 has a lock mode for each alias
-        public T translate(@Nullable JdbcParameterBindings bindings, QueryOptions options) {
-            LockOptions lock = options.getLockOptions();
-            locks = lock != null && lock.findGreatestLockMode().greaterThan(LockMode.OPTIMISTIC_FORCE_INCREMENT);
-            return super.translate(bindings, options);
-        }
+    @Override
+    protected String buildStringToBooleanCast(String yes, String no) {
+        return "case when lower(?1) in ('t','true','y','1') then " + yes
+                + " when lower(?1) in ('f','false','n','0') then " + no + " end";
+    }
 
-        @Override
-        public void visitSelectStatement(SelectStatement statement) {
-            super.visitSelectStatement(statement);
-            if (locks && statement == outermost) {
-                appendSql(FOR_UPDATE);
+    /** For values that the database generates, as for {@code @CurrentTimestamp}. */
+    @Override
+    public String currentTimestamp() {
+        return traits.millis()
+                ? "cast(round(unixepoch('subsec')*1000) as integer)"
+                : DateTimeSql.Kind.TIMESTAMP.of("'now'");
+    }
+
+    @Override
+    public IdentityColumnSupport getIdentityColumnSupport() {
+        return new IdentityColumnSupportImpl() {
+            @Override
+            public boolean supportsIdentityColumns() {
+                return true;
             }
-        }
+
+            @Override
+            public boolean hasDataTypeInIdentityColumn() {
+                return false;
+            }
+
+            /** In upper case, because Hibernate leaves the text out if it finds it in the lowercased statement. */
+            @Override
+            public String getIdentityColumnString(int type) {
+                return "INTEGER";
+            }
+
+            @Override
+            public String getIdentitySelectString(String table, String column, int type) {
+                return "select last_insert_rowid()";
+            }
+        };
+    }
+
+    @Override
+    public Exporter<Table> getTableExporter() {
+        return new SchemaExporters.Tables(this);
+    }
+
+    @Override
+    public TableMigrator getTableMigrator() {
+        return SchemaExporters.Migrator.of(this);
+    }
+
+    @Override
+    public TemporaryTableExporter getTemporaryTableExporter() {
+        return new SchemaExporters.HelperTables(this);
+    }
+
+    @Override
+    public UniqueDelegate getUniqueDelegate() {
+        return new SchemaExporters.UniqueIndexes(this);
+    }
+
+    @Override
+    public String getTruncateTableStatement(String table) {
+        return "delete from " + table;
+    }
+
+    @Override
+    public boolean canDisableConstraints() {
+        return true;
+    }
+
+    @Override
+    public String getDisableConstraintsStatement() {
+        return "savepoint delete_all; pragma defer_foreign_keys=on";
+    }
+
+    @Override
+    public String getEnableConstraintsStatement() {
+        return "release delete_all";
+    }
+
+    /** Hibernate's standard conversion handles the driver's other SQLStates. */
+    @Override
+    public SQLExceptionConversionDelegate buildSQLExceptionConversionDelegate() {
+        return (e, message, sql) -> "23505".equals(e.getSQLState())
+                ? new ConstraintViolationException(message, e, sql, ConstraintKind.UNIQUE, violatedConstraint(e))
+                : null;
+    }
+
+    @Override
+    public ViolatedConstraintNameExtractor getViolatedConstraintNameExtractor() {
+        return LightraftDialect::violatedConstraint;
+    }
+
+    /** Returns what SQLite reports: the name of a CHECK constraint, or the columns of a key. */
+    private static @Nullable String violatedConstraint(SQLException e) {
+        String message = String.valueOf(e.getMessage());
+        int at = message.indexOf(CONSTRAINT_FAILED);
+        return at < 0 ? null : message.substring(at + CONSTRAINT_FAILED.length());
+    }
+
+    @Override
+    public boolean canCreateSchema() {
+        return false;
+    }
+
+    @Override
+    public NameQualifierSupport getNameQualifierSupport() {
+        return NameQualifierSupport.NONE;
+    }
+
+    @Override
+    public boolean hasAlterTable() {
+        return false;
+    }
+
+    @Override
+    public boolean dropConstraints() {
+        return false;
+    }
+
+    @Override
+    public boolean qualifyIndexName() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsIfExistsBeforeTableName() {
+        return true;
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // its successor is a hook of the translator, which calls this
+    public String getNoColumnsInsertString() {
+        return "default values";
+    }
+
+    @Override
+    public NationalizationSupport getNationalizationSupport() {
+        return NationalizationSupport.IMPLICIT;
+    }
+
+    @Override
+    public LimitHandler getLimitHandler() {
+        return LimitOffsetLimitHandler.INSTANCE;
+    }
+
+    @Override
+    public NullOrdering getNullOrdering() {
+        return NullOrdering.SMALLEST;
+    }
+
+    @Override
+    public ScrollMode defaultScrollMode() {
+        return ScrollMode.FORWARD_ONLY;
+    }
+
+    @Override
+    public String getDual() {
+        return "(select 0)";
+    }
+
+    @Override
+    public String getSelectGUIDString() {
+        return "select hex(randomblob(16))";
+    }
+
+    @Override
+    public int getParameterCountLimit() {
+        return MAX_PARAMETERS;
+    }
+
+    @Override
+    public boolean supportsWindowFunctions() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsFilterClause() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsRecursiveCTE() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsValuesList() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsOffsetInSubquery() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsDistinctFromPredicate() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsIsTrue() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsTupleDistinctCounts() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsSimpleQueryGrouping() {
+        return false;
+    }
+
+    @Override
+    public boolean supportsLobValueChangePropagation() {
+        return false;
     }
 }

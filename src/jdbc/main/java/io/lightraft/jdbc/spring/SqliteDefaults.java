@@ -10,7 +10,8 @@ public final class SqliteDefaults {
     private static final Map<String, Object> PROPERTIES = Map.of(
             "spring.jooq.sql-dialect", "SQLITE",
             "pagehelper.helper-dialect", "sqlite",
-            // Otherwise ddl-auto puts an id without a type after an integer column, and no row gets an id.
+            // For applications that name the community dialect. Its ddl-auto would put an id without a type after an
+            // integer column, and no row would get an id.
             "spring.jpa.properties.hibernate.column_ordering_strategy", "legacy",
             // Otherwise Hibernate turns each LocalDateTime into an instant, which the driver writes in another zone.
             "spring.jpa.properties.hibernate.type.java_time_use_direct_jdbc", "true",

@@ -1,0 +1,74 @@
+package io.lightraft.jdbc.hibernate;
+
+import io.lightraft.jdbc.value.TimeZoneSource;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import org.hibernate.JDBCException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the generated SQL depends on, of the URL and of the cluster.
+ *
+ * @param zone the zone in which the driver writes instants
+ * @param millis whether it writes them as numbers instead
+ * @param unicodeCase whether all nodes have {@code unicode_lower} and {@code unicode_upper}
+ */
+record ConnectionTraits(ZoneId zone, boolean millis, boolean unicodeCase) {
+
+    static final ConnectionTraits DEFAULT = new ConnectionTraits(ZoneOffset.UTC, false, true);
+
+    /** @param metadata null if Hibernate may not connect while it starts */
+    static ConnectionTraits of(@Nullable DatabaseMetaData metadata) {
+        if (metadata == null) {
+            return DEFAULT;
+        }
+        try {
+            Connection connection = metadata.getConnection();
+            ZoneId zone = connection.isWrapperFor(TimeZoneSource.class)
+                    ? connection.unwrap(TimeZoneSource.class).zone()
+                    : DEFAULT.zone;
+            return new ConnectionTraits(zone, writesMillis(connection), hasUnicodeCase(connection));
+        } catch (SQLException e) {
+            throw new JDBCException("Could not read the settings of the Lightraft connection", e);
+        }
+    }
+
+    private static boolean writesMillis(Connection connection) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement("select typeof(?) = 'integer'")) {
+            query.setObject(1, Instant.EPOCH);
+            try (ResultSet row = query.executeQuery()) {
+                return row.next() && row.getBoolean(1);
+            }
+        }
+    }
+
+    /** Asks within a transaction, because a plain read gets the functions of one node, not those that all have. */
+    private static boolean hasUnicodeCase(Connection connection) throws SQLException {
+        boolean autoCommit = connection.getAutoCommit();
+        connection.setAutoCommit(false);
+        try (Statement query = connection.createStatement()) {
+            return query.execute("select unicode_lower('')");
+        } catch (SQLException e) {
+            System.getLogger(LightraftDialect.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "lower(), upper() and IgnoreCase handle only ASCII letters ({0}). Restart the application"
+                                    + " once all Lightraft nodes are upgraded.",
+                            e.getMessage());
+            return false;
+        } finally {
+            if (autoCommit) {
+                connection.rollback();
+                connection.setAutoCommit(true);
+            }
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package io.lightraft.jdbc.hibernate;
+
+import io.lightraft.jdbc.hibernate.DateTimeSql.Kind;
+import io.lightraft.jdbc.hibernate.DateTimeSql.Operand;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Date;
+import java.util.List;
+import java.util.TimeZone;
+import org.hibernate.metamodel.mapping.JdbcMapping;
+import org.hibernate.metamodel.mapping.JdbcMappingContainer;
+import org.hibernate.sql.ast.tree.SqlAstNode;
+import org.hibernate.sql.ast.tree.expression.Expression;
+import org.hibernate.sql.ast.tree.expression.Format;
+import org.hibernate.sql.ast.tree.expression.FunctionExpression;
+import org.hibernate.sql.ast.tree.expression.JdbcLiteral;
+import org.hibernate.sql.ast.tree.expression.Literal;
+import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the SQL for a call of a date function, by the types of its arguments and by how their values are stored.
+ *
+ * @param jdbcZone the value of {@code hibernate.jdbc.time_zone}
+ */
+record DateTimeFunctions(ConnectionTraits traits, @Nullable TimeZone jdbcZone, JdbcMapping localDateTime) {
+
+    /** Returns a pattern with {@code ?1} for the first argument, or null if the call is not one of a date function. */
+    @Nullable
+    String pattern(FunctionExpression call) {
+        List<? extends SqlAstNode> arguments = call.getArguments();
+        return switch (call.getFunctionName()) {
+            case "extract" -> DateTimeSql.extract(unit(arguments.get(0)), operand(arguments, 2));
+            case "timestampdiff" ->
+                DateTimeSql.difference(unit(arguments.get(0)), operand(arguments, 2), operand(arguments, 3));
+            case "timestampadd" -> {
+                JdbcMapping amount = mapping(arguments.get(1));
+                boolean whole = amount != null && amount.getJdbcType().isInteger();
+                // Hibernate calls a Duration attribute seconds here, although it stores nanoseconds.
+                boolean nanos = amount != null && amount.getJdbcJavaType().getJavaTypeClass() == Duration.class;
+                String unit = unit(arguments.get(0));
+                unit = nanos && unit.equals("SECOND") ? "NANOSECOND" : unit;
+                yield stored(DateTimeSql.add(unit, "?2", whole, operand(arguments, 3)), arguments.get(2));
+            }
+            case "trunc" ->
+                arguments.size() == 2 && kind(arguments.get(0)) != null
+                        ? stored(DateTimeSql.truncate(unit(arguments.get(1)), operand(arguments, 1)), arguments.get(0))
+                        : null;
+            case "format" ->
+                arguments.size() == 2 && arguments.get(1) instanceof Format format
+                        ? DateTimeSql.format(operand(arguments, 1), format.getFormat())
+                        : null;
+            case "cast" -> cast(arguments);
+            default -> null;
+        };
+    }
+
+    private @Nullable String cast(List<? extends SqlAstNode> arguments) {
+        Kind to = kind(arguments.get(1));
+        if (to == null) {
+            return null;
+        }
+        String text = kind(arguments.get(0)) == null ? to.of("?1") : DateTimeSql.cast(operand(arguments, 1), to);
+        return stored(text, arguments.get(1));
+    }
+
+    /** Whether a call asks for the current date or time. */
+    static boolean isNow(FunctionExpression call) {
+        return switch (call.getFunctionName()) {
+            case "current_date", "current_time", "current_timestamp", "instant", "offset_datetime" -> true;
+            case "local_date", "local_time", "local_datetime" -> true;
+            default -> false;
+        };
+    }
+
+    /** Returns the SQL for the current date or time. Its parameter takes {@link #offset}. */
+    String now(FunctionExpression call) {
+        Kind kind = kind(call);
+        return stored((kind == null ? Kind.TIMESTAMP : kind).of("'now',?"), call);
+    }
+
+    /** Returns the modifier that turns the cluster's clock, which is UTC, into the zone in which a type is stored. */
+    String offset(FunctionExpression call) {
+        return zone(mapping(call)).getRules().getOffset(Instant.now()).getTotalSeconds() + " seconds";
+    }
+
+    private ZoneId zone(@Nullable JdbcMapping type) {
+        if (type == null || isMillis(type)) {
+            return ZoneOffset.UTC;
+        }
+        int code = type.getJdbcType().getDefaultSqlTypeCode();
+        if (DateTimeTypes.isLocal(type) || code == SqlTypes.DATE) {
+            return ZoneId.systemDefault();
+        } else if (code == SqlTypes.TIMESTAMP_UTC || code == SqlTypes.TIME_UTC) {
+            return ZoneOffset.UTC;
+        } else if (jdbcZone != null) {
+            return jdbcZone.toZoneId();
+        }
+        return code == SqlTypes.TIME ? ZoneId.systemDefault() : traits.zone();
+    }
+
+    /** Whether a date must get a time of day before it is compared with another value, as both are texts. */
+    boolean needsTimeOfDay(Expression value, Expression other) {
+        return kind(value) == Kind.DATE && kind(other) == Kind.TIMESTAMP && !traits.millis();
+    }
+
+    /**
+     * Converts a literal to the type of the timestamp that it is compared with, which may be stored in another zone.
+     * Returns null for other values.
+     */
+    @Nullable
+    Literal literalLike(Expression value, Expression other) {
+        JdbcMapping type = mapping(other);
+        if (!(value instanceof Literal literal) || other instanceof Literal || type == null) {
+            return null;
+        }
+        Object given = literal.getLiteralValue();
+        Timestamp moment = given instanceof LocalDateTime local
+                ? Timestamp.valueOf(local)
+                : given instanceof LocalDate date
+                        ? Timestamp.valueOf(date.atStartOfDay())
+                        : given instanceof Timestamp same
+                                ? same
+                                : given instanceof Date date ? new Timestamp(date.getTime()) : null;
+        if (moment == null || type.getJdbcJavaType().isInstance(given) || kind(other) == Kind.TIME) {
+            return null;
+        }
+        JdbcMapping target = kind(other) == Kind.TIMESTAMP ? type : localDateTime;
+        return kind(other) == Kind.TIMESTAMP || needsTimeOfDay(other, value)
+                ? new JdbcLiteral<>(target.getJdbcJavaType().wrap(moment, null), target)
+                : null;
+    }
+
+    private Operand operand(List<? extends SqlAstNode> arguments, int number) {
+        SqlAstNode argument = arguments.get(number - 1);
+        Kind known = kind(argument);
+        Kind kind = known == null ? Kind.TIMESTAMP : known;
+        String sql = "?" + number;
+        return new Operand(isMillis(mapping(argument)) ? kind.of(sql + "/1000.0,'unixepoch'") : sql, kind);
+    }
+
+    private String stored(String text, SqlAstNode like) {
+        return isMillis(mapping(like)) ? "cast(round(unixepoch(" + text + ",'subsec')*1000) as integer)" : text;
+    }
+
+    private boolean isMillis(@Nullable JdbcMapping type) {
+        return traits.millis() && type != null && !DateTimeTypes.isLocal(type);
+    }
+
+    static @Nullable Kind kind(SqlAstNode node) {
+        JdbcMapping mapping = mapping(node);
+        JdbcType type = mapping == null ? null : mapping.getJdbcType();
+        return switch (type == null ? SqlTypes.NULL : type.getDdlTypeCode()) {
+            case SqlTypes.DATE -> Kind.DATE;
+            case SqlTypes.TIME, SqlTypes.TIME_UTC, SqlTypes.TIME_WITH_TIMEZONE -> Kind.TIME;
+            case SqlTypes.TIMESTAMP, SqlTypes.TIMESTAMP_UTC, SqlTypes.TIMESTAMP_WITH_TIMEZONE -> Kind.TIMESTAMP;
+            default -> null;
+        };
+    }
+
+    static @Nullable JdbcMapping mapping(SqlAstNode node) {
+        JdbcMappingContainer type = node instanceof Expression expression ? expression.getExpressionType() : null;
+        return type != null && type.getJdbcTypeCount() == 1 ? type.getSingleJdbcMapping() : null;
+    }
+
+    /** Uses reflection because the enum is in different packages in Hibernate 6 and 7. */
+    private static String unit(SqlAstNode node) {
+        try {
+            return ((Enum<?>) node.getClass().getMethod("getUnit").invoke(node)).name();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("Expected a unit such as day, but got " + node, e);
+        }
+    }
+}

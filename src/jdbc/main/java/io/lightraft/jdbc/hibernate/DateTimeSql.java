@@ -1,0 +1,217 @@
+package io.lightraft.jdbc.hibernate;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * HQL's date functions as SQLite expressions. Operands and results are texts in the driver's format, so they compare
+ * with stored values. SQLite's own functions know only milliseconds, so the fraction of a second is handled apart.
+ * Units are the names of Hibernate's {@code TemporalUnit}.
+ */
+final class DateTimeSql {
+
+    enum Kind {
+        DATE("%Y-%m-%d", "date", 10),
+        TIME("%H:%M:%f", "time", 8),
+        TIMESTAMP("%Y-%m-%d %H:%M:%f", "datetime", 19);
+
+        private final String format;
+        private final String function;
+        private final int lengthWithoutFraction;
+
+        Kind(String format, String function, int lengthWithoutFraction) {
+            this.format = format;
+            this.function = function;
+            this.lengthWithoutFraction = lengthWithoutFraction;
+        }
+
+        /** Applies a value, and any modifiers, to SQLite's function that gives this kind. */
+        String of(String arguments) {
+            return "strftime('" + format + "'," + arguments + ")";
+        }
+    }
+
+    /** An SQL expression that gives a date, a time or both. */
+    record Operand(String sql, Kind kind) {
+
+        private String whole() {
+            return "substr(" + sql + ",1," + kind.lengthWithoutFraction + ")";
+        }
+
+        private String fraction() {
+            return "substr(" + sql + "," + (kind.lengthWithoutFraction + 1) + ")";
+        }
+
+        private String nanos() {
+            return kind == Kind.DATE ? "0" : "cast(round(('0'||" + fraction() + ")*1e9) as integer)";
+        }
+
+        private String field(String code) {
+            return "cast(strftime('%" + code + "'," + whole() + ") as integer)";
+        }
+
+        private String seconds() {
+            return "unixepoch(" + whole() + ")";
+        }
+
+        private String days() {
+            return "cast(julianday(date(" + whole() + "))+0.5 as integer)";
+        }
+
+        private String months() {
+            return "(" + field("Y") + "*12+" + field("m") + "-1)";
+        }
+    }
+
+    private static final String BILLION = "1000000000";
+    private static final Pattern FORMAT_TOKEN = Pattern.compile("'((?:[^']|'')*)'|([a-zA-Z])\\2*|[^a-zA-Z']+");
+    private static final String MONTHS =
+            "January,February,March,April,May,June,July,August,September,October,November,December";
+    private static final String DAYS = "Monday,Tuesday,Wednesday,Thursday,Friday,Saturday,Sunday";
+
+    private DateTimeSql() {}
+
+    static String extract(String unit, Operand from) {
+        return switch (unit) {
+            case "YEAR" -> from.field("Y");
+            case "QUARTER" -> "((" + from.field("m") + "+2)/3)";
+            case "MONTH" -> from.field("m");
+            case "WEEK" -> from.field("V");
+            case "DAY", "DAY_OF_MONTH" -> from.field("d");
+            case "DAY_OF_WEEK" -> "(" + from.field("w") + "+1)";
+            case "DAY_OF_YEAR" -> from.field("j");
+            case "HOUR" -> from.field("H");
+            case "MINUTE" -> from.field("M");
+            case "SECOND" -> "(" + from.field("S") + "+" + from.nanos() + "/1e9)";
+            case "EPOCH" -> from.seconds();
+            default -> throw unsupported("extract", unit);
+        };
+    }
+
+    /** @param whole whether the amount is an integer */
+    static String add(String unit, String amount, boolean whole, Operand to) {
+        String n = "(" + amount + ")";
+        return switch (unit) {
+            // 'floor' makes January 31 plus a month the end of February.
+            case "YEAR" -> shift(to, n + "||' years','floor'");
+            case "QUARTER" -> shift(to, "(" + n + "*3)||' months','floor'");
+            case "MONTH" -> shift(to, n + "||' months','floor'");
+            case "WEEK" -> shift(to, "(" + n + "*7)||' days'");
+            case "DAY", "HOUR", "MINUTE" -> shift(to, n + "||' " + unit.toLowerCase(Locale.ROOT) + "s'");
+            case "SECOND" -> whole ? shift(to, n + "||' seconds'") : addNanos("round(" + n + "*1e9)", to);
+            case "NANOSECOND", "NATIVE" -> addNanos(n, to);
+            default -> throw unsupported("timestampadd", unit);
+        };
+    }
+
+    private static String shift(Operand value, String modifiers) {
+        String shifted = value.kind.function + "(" + value.whole() + "," + modifiers + ")";
+        return value.kind == Kind.DATE ? shifted : "(" + shifted + "||" + value.fraction() + ")";
+    }
+
+    private static String addNanos(String amount, Operand to) {
+        String total = "(" + to.nanos() + "+cast(" + amount + " as integer))";
+        String nanos = "((" + total + "%" + BILLION + "+" + BILLION + ")%" + BILLION + ")";
+        String shifted =
+                to.kind.function + "(" + to.whole() + ",((" + total + "-" + nanos + ")/" + BILLION + ")||' seconds')";
+        // Like the driver: three digits, and more only if they are not zero.
+        return to.kind == Kind.DATE
+                ? shifted
+                : "(" + shifted + "||printf('.%03d'," + nanos + "/1000000)||rtrim(printf('%06d'," + nanos
+                        + "%1000000),'0'))";
+    }
+
+    /** Days and longer units count the boundaries between the two values; shorter ones count elapsed time. */
+    static String difference(String unit, Operand from, Operand to) {
+        String seconds = "(" + to.seconds() + "-" + from.seconds() + ")";
+        return switch (unit) {
+            case "YEAR" -> "(" + to.field("Y") + "-" + from.field("Y") + ")";
+            case "QUARTER" -> "(" + to.months() + "/3-" + from.months() + "/3)";
+            case "MONTH" -> "(" + to.months() + "-" + from.months() + ")";
+            case "WEEK" -> "((" + to.days() + "-" + from.days() + ")/7)";
+            case "DAY" -> "(" + to.days() + "-" + from.days() + ")";
+            case "HOUR" -> "(" + seconds + "/3600)";
+            case "MINUTE" -> "(" + seconds + "/60)";
+            case "SECOND" -> seconds;
+            case "NANOSECOND", "NATIVE" -> "(" + seconds + "*" + BILLION + "+" + to.nanos() + "-" + from.nanos() + ")";
+            default -> throw unsupported("timestampdiff", unit);
+        };
+    }
+
+    static String truncate(String unit, Operand value) {
+        String v = value.whole();
+        return value.kind.of(
+                switch (unit) {
+                    case "YEAR" -> v + ",'start of year'";
+                    case "QUARTER" -> v + ",'start of month',(-((" + value.field("m") + "-1)%3))||' months'";
+                    case "MONTH" -> v + ",'start of month'";
+                    case "WEEK" -> v + ",'start of day','-6 days','weekday 1'";
+                    case "DAY" -> v + ",'start of day'";
+                    case "HOUR" -> "strftime('%Y-%m-%d %H:00'," + v + ")";
+                    case "MINUTE" -> "strftime('%Y-%m-%d %H:%M'," + v + ")";
+                    case "SECOND" -> v;
+                    default -> throw unsupported("trunc", unit);
+                });
+    }
+
+    static String cast(Operand value, Kind to) {
+        if (value.kind == to) {
+            return value.sql;
+        }
+        return value.kind == Kind.TIMESTAMP && to == Kind.TIME ? "substr(" + value.sql + ",12)" : to.of(value.whole());
+    }
+
+    /** @param pattern as for {@link java.time.format.DateTimeFormatter} */
+    static String format(Operand value, String pattern) {
+        List<String> parts = new ArrayList<>(List.of("substr(" + value.sql + ",1,0)")); // null if the value is
+        for (Matcher token = FORMAT_TOKEN.matcher(pattern); token.find(); ) {
+            if (token.group(2) != null) {
+                parts.add(formatField(value, token.group()));
+            } else {
+                String text =
+                        token.group(1) == null ? token.group() : token.group(1).isEmpty() ? "''" : token.group(1);
+                parts.add("'" + text.replace("?", "'||char(63)||'") + "'"); // a ? would be a placeholder
+            }
+        }
+        return "(" + String.join("||", parts) + ")";
+    }
+
+    private static String formatField(Operand value, String letters) {
+        int width = letters.length();
+        String number = "printf('%0" + width + "d',";
+        return switch (letters.charAt(0)) {
+            case 'y', 'u' -> number + value.field("Y") + (width == 2 ? "%100)" : ")");
+            case 'Y' -> number + value.field("G") + (width == 2 ? "%100)" : ")");
+            case 'M' -> width < 3 ? number + value.field("m") + ")" : name(MONTHS, value.field("m"), width);
+            case 'w' -> number + value.field("V") + ")";
+            case 'd' -> number + value.field("d") + ")";
+            case 'D' -> number + value.field("j") + ")";
+            case 'E' -> name(DAYS, value.field("u"), width);
+            case 'e' -> number + value.field("w") + "+1)";
+            case 'a' -> "strftime('%p'," + value.whole() + ")";
+            case 'H' -> number + value.field("H") + ")";
+            case 'h' -> number + value.field("I") + ")";
+            case 'm' -> number + value.field("M") + ")";
+            case 's' -> number + value.field("S") + ")";
+            case 'S' -> "substr(printf('%09d'," + value.nanos() + "),1," + width + ")";
+            default -> throw unsupported("format", letters);
+        };
+    }
+
+    /** Picks one of several names by its number, counted from 1. */
+    private static String name(String names, String number, int width) {
+        StringBuilder sql = new StringBuilder("case " + number);
+        String[] all = names.split(",");
+        for (int i = 0; i < all.length; i++) {
+            sql.append(" when " + (i + 1) + " then '" + (width > 3 ? all[i] : all[i].substring(0, 3)) + "'");
+        }
+        return sql + " end";
+    }
+
+    private static UnsupportedOperationException unsupported(String function, String what) {
+        return new UnsupportedOperationException("Lightraft does not support " + what + " in " + function + "()");
+    }
+}

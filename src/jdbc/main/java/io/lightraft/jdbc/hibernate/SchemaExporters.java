@@ -1,0 +1,184 @@
+package io.lightraft.jdbc.hibernate;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.hibernate.MappingException;
+import org.hibernate.boot.Metadata;
+import org.hibernate.boot.model.naming.Identifier;
+import org.hibernate.boot.model.relational.SqlStringGenerationContext;
+import org.hibernate.dialect.DatabaseVersion;
+import org.hibernate.dialect.Dialect;
+import org.hibernate.dialect.temptable.StandardTemporaryTableExporter;
+import org.hibernate.dialect.temptable.TemporaryTable;
+import org.hibernate.dialect.unique.AlterTableUniqueDelegate;
+import org.hibernate.mapping.Column;
+import org.hibernate.mapping.ForeignKey;
+import org.hibernate.mapping.Table;
+import org.hibernate.mapping.UniqueKey;
+import org.hibernate.tool.schema.extract.spi.ForeignKeyInformation;
+import org.hibernate.tool.schema.extract.spi.TableInformation;
+import org.hibernate.tool.schema.internal.StandardTableExporter;
+import org.hibernate.tool.schema.internal.StandardTableMigrator;
+import org.hibernate.tool.schema.spi.TableMigrator;
+
+/**
+ * The DDL of {@code ddl-auto}. Hibernate adds keys with ALTER TABLE, which SQLite can't do. So foreign keys go into the
+ * definition of the table or column, where they may name a table that doesn't exist yet, and unique keys become indexes.
+ */
+final class SchemaExporters {
+
+    private static final Dialect STANDARD_SQL = new Dialect(DatabaseVersion.make(1)) {};
+
+    private SchemaExporters() {}
+
+    static final class Tables extends StandardTableExporter {
+
+        Tables(Dialect dialect) {
+            super(dialect);
+        }
+
+        @Override
+        public String[] getSqlCreateStrings(Table table, Metadata metadata, SqlStringGenerationContext context) {
+            return new StandardTableExporter(dialect) {
+                @Override
+                protected void applyTableCheck(Table table, StringBuilder sql) {
+                    addAutoincrement(table, sql);
+                    super.applyTableCheck(table, sql);
+                    for (ForeignKey key : foreignKeys(table)) {
+                        sql.append(", ").append(definition(key, metadata, context));
+                    }
+                }
+            }.getSqlCreateStrings(table, metadata, context);
+        }
+
+        /** Without AUTOINCREMENT, SQLite gives the id of the newest row to another once that row is deleted. */
+        private static void addAutoincrement(Table table, StringBuilder sql) {
+            if (table.getColumns().stream().noneMatch(Column::isIdentity)) {
+                return;
+            }
+            if (!table.hasPrimaryKey() || table.getPrimaryKey().getColumnSpan() != 1) {
+                throw new MappingException("SQLite generates IDENTITY values only for a primary key of one column."
+                        + " Use another generation strategy for " + table.getName() + ".");
+            }
+            sql.insert(sql.length() - ")".length(), " autoincrement"); // the primary key came last
+        }
+
+        /** With foreign keys on, a table can't be dropped while rows reference it. The PRAGMA ends with the savepoint. */
+        @Override
+        public String[] getSqlDropStrings(Table table, Metadata metadata, SqlStringGenerationContext context) {
+            List<String> sql = new ArrayList<>(List.of("savepoint drop_table", "pragma foreign_keys=off"));
+            sql.addAll(List.of(super.getSqlDropStrings(table, metadata, context)));
+            sql.add("release drop_table");
+            return sql.toArray(String[]::new);
+        }
+    }
+
+    static final class Migrator extends StandardTableMigrator {
+
+        private Migrator(Dialect dialect) {
+            super(dialect);
+        }
+
+        /** Returns the interface, so that the dialect can be loaded by Hibernate 6, which has it elsewhere. */
+        static TableMigrator of(Dialect dialect) {
+            return new Migrator(dialect);
+        }
+
+        @Override
+        public String[] getSqlAlterStrings(
+                Table table, Metadata metadata, TableInformation existing, SqlStringGenerationContext context) {
+            String[] sql = super.getSqlAlterStrings(table, metadata, existing, context);
+            // The dialect alters no column, so there is one statement for each new one.
+            List<Column> added = table.getColumns().stream()
+                    .filter(column ->
+                            existing.getColumn(Identifier.toIdentifier(column.getName(), column.isQuoted())) == null)
+                    .toList();
+            for (ForeignKey key : sql.length == added.size() ? foreignKeys(table) : List.<ForeignKey>of()) {
+                int at = added.indexOf(key.getColumn(0));
+                if (at >= 0 && key.getColumnSpan() == 1) {
+                    sql[at] += " " + definition(key, metadata, context).replaceFirst("(?i) foreign key ?\\(.*?\\)", "");
+                } else if (!exists(key, existing)) {
+                    System.getLogger(LightraftDialect.class.getName())
+                            .log(
+                                    Level.WARNING,
+                                    "Table {0} lacks the foreign key on {1}, which ddl-auto=update can''t add. Add it"
+                                            + " with a migration.",
+                                    table.getName(),
+                                    names(key.getColumns(), context));
+                }
+            }
+            return sql;
+        }
+
+        private static boolean exists(ForeignKey key, TableInformation table) {
+            for (ForeignKeyInformation known : table.getForeignKeys()) {
+                for (var columns : known.getColumnReferenceMappings()) {
+                    Identifier column = columns.getReferencingColumnMetadata().getColumnIdentifier();
+                    if (column.getText().equalsIgnoreCase(key.getColumn(0).getName())) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        }
+    }
+
+    /** The helper tables of bulk statements. SQLite numbers their rows only if that number is the whole key. */
+    static final class HelperTables extends StandardTemporaryTableExporter {
+
+        HelperTables(Dialect dialect) {
+            super(dialect);
+        }
+
+        @Override
+        public String getSqlCreateCommand(TemporaryTable table) {
+            return super.getSqlCreateCommand(table).replaceFirst("(primary key \\(HTE_IDENTITY),[^)]*", "$1");
+        }
+    }
+
+    static final class UniqueIndexes extends AlterTableUniqueDelegate {
+
+        UniqueIndexes(Dialect dialect) {
+            super(dialect);
+        }
+
+        @Override
+        public String getAlterTableToAddUniqueKeyCommand(
+                UniqueKey key, Metadata metadata, SqlStringGenerationContext context) {
+            return "create unique index " + name(key.getName(), metadata, context) + " on "
+                    + context.format(key.getTable().getQualifiedTableName()) + " " + names(key.getColumns(), context);
+        }
+
+        /** Hibernate asks for this before it adds a missing key. An index of that name would be another table's. */
+        @Override
+        public String getAlterTableToDropUniqueKeyCommand(
+                UniqueKey key, Metadata metadata, SqlStringGenerationContext context) {
+            return "";
+        }
+    }
+
+    @SuppressWarnings({"deprecation", "removal"}) // its successor is not in Hibernate 6
+    private static List<ForeignKey> foreignKeys(Table table) {
+        return table.getForeignKeys().values().stream()
+                .filter(key -> key.isCreationEnabled() && key.isPhysicalConstraint())
+                .toList();
+    }
+
+    /** Returns {@code constraint … foreign key …}, as Hibernate writes it for databases that can add one. */
+    private static String definition(ForeignKey key, Metadata metadata, SqlStringGenerationContext context) {
+        String alter = STANDARD_SQL.getForeignKeyExporter().getSqlCreateStrings(key, metadata, context)[0];
+        return alter.substring(alter.indexOf(" add constraint ") + " add ".length());
+    }
+
+    private static String name(String name, Metadata metadata, SqlStringGenerationContext context) {
+        return metadata.getDatabase().toIdentifier(name).render(context.getDialect());
+    }
+
+    private static String names(List<Column> columns, SqlStringGenerationContext context) {
+        return columns.stream()
+                .map(column -> column.getQuotedName(context.getDialect()))
+                .collect(Collectors.joining(", ", "(", ")"));
+    }
+}

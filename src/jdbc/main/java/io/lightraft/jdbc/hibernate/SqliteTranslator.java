@@ -1,0 +1,263 @@
+package io.lightraft.jdbc.hibernate;
+
+import java.time.LocalDateTime;
+import java.util.List;
+import org.hibernate.LockMode;
+import org.hibernate.LockOptions;
+import org.hibernate.Locking;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.query.spi.QueryOptions;
+import org.hibernate.query.sqm.BinaryArithmeticOperator;
+import org.hibernate.query.sqm.ComparisonOperator;
+import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
+import org.hibernate.sql.ast.spi.AbstractSqlAstTranslator;
+import org.hibernate.sql.ast.tree.SqlAstNode;
+import org.hibernate.sql.ast.tree.Statement;
+import org.hibernate.sql.ast.tree.expression.Any;
+import org.hibernate.sql.ast.tree.expression.BinaryArithmeticExpression;
+import org.hibernate.sql.ast.tree.expression.Every;
+import org.hibernate.sql.ast.tree.expression.Expression;
+import org.hibernate.sql.ast.tree.expression.FunctionExpression;
+import org.hibernate.sql.ast.tree.expression.Literal;
+import org.hibernate.sql.ast.tree.expression.SelfRenderingExpression;
+import org.hibernate.sql.ast.tree.expression.Summarization;
+import org.hibernate.sql.ast.tree.from.QueryPartTableReference;
+import org.hibernate.sql.ast.tree.from.ValuesTableReference;
+import org.hibernate.sql.ast.tree.insert.ConflictClause;
+import org.hibernate.sql.ast.tree.predicate.BetweenPredicate;
+import org.hibernate.sql.ast.tree.select.QueryGroup;
+import org.hibernate.sql.ast.tree.select.QueryPart;
+import org.hibernate.sql.ast.tree.select.QuerySpec;
+import org.hibernate.sql.ast.tree.select.SelectStatement;
+import org.hibernate.sql.exec.spi.JdbcOperation;
+import org.hibernate.sql.exec.spi.JdbcParameterBindings;
+import org.jspecify.annotations.Nullable;
+
+/** Renders one statement of Hibernate's syntax tree as SQLite's SQL. */
+final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTranslator<T> {
+
+    private final Statement outermost;
+    private final DateTimeFunctions dates;
+    private boolean locks;
+
+    SqliteTranslator(SessionFactoryImplementor factory, Statement statement, ConnectionTraits traits) {
+        super(factory, statement);
+        outermost = statement;
+        dates = new DateTimeFunctions(
+                traits,
+                factory.getSessionFactoryOptions().getJdbcTimeZone(),
+                factory.getTypeConfiguration().getBasicTypeForJavaType(LocalDateTime.class));
+    }
+
+    @Override
+    @SuppressWarnings({"deprecation", "removal"}) // Hibernate 6 has a lock mode for each alias
+    public T translate(@Nullable JdbcParameterBindings bindings, QueryOptions options) {
+        LockOptions lock = options.getLockOptions();
+        locks = lock != null && lock.findGreatestLockMode().greaterThan(LockMode.OPTIMISTIC_FORCE_INCREMENT);
+        return super.translate(bindings, options);
+    }
+
+    /** The lock covers the whole database, so one clause at the very end serves any query. */
+    @Override
+    public void visitSelectStatement(SelectStatement statement) {
+        super.visitSelectStatement(statement);
+        if (locks && statement == outermost) {
+            appendSql(" for update");
+        }
+    }
+
+    @Override
+    protected void visitForUpdateClause(QuerySpec query) {}
+
+    @Override
+    protected LockStrategy determineLockingStrategy(QuerySpec query, Locking.FollowOn followOn) {
+        return LockStrategy.NONE;
+    }
+
+    @Override
+    public void visitSelfRenderingExpression(SelfRenderingExpression expression) {
+        if (!(expression instanceof FunctionExpression call)) {
+            super.visitSelfRenderingExpression(expression);
+        } else if (DateTimeFunctions.isNow(call)) {
+            // A parameter, because the SQL is cached and the zone's offset changes.
+            appendSql(dates.now(call));
+            getParameterBinders().add((statement, at, values, context) -> statement.setString(at, dates.offset(call)));
+        } else {
+            String pattern = dates.pattern(call);
+            pattern = pattern == null ? rounding(call) : pattern;
+            if (pattern == null) {
+                super.visitSelfRenderingExpression(expression);
+            } else {
+                render(pattern, call.getArguments());
+            }
+        }
+    }
+
+    /** SQLite's trunc() takes no number of digits, and its round() no negative one. */
+    private static @Nullable String rounding(FunctionExpression call) {
+        if (call.getArguments().size() != 2) {
+            return null;
+        }
+        return switch (call.getFunctionName()) {
+            // Rounded first, because 0.29 * 100 is 28.999999999999996.
+            case "trunc" -> "(trunc(round(?1*pow(10,?2),6))/pow(10,?2))";
+            case "round" -> "(case when ?2<0 then round(?1/pow(10,-(?2)))*pow(10,-(?2)) else round(?1,?2) end)";
+            default -> null;
+        };
+    }
+
+    private void render(String pattern, List<? extends SqlAstNode> arguments) {
+        new PatternRenderer(pattern).render(this, arguments, this);
+    }
+
+    /** Dates are bound like parameters, so that the driver gives them the format and zone of the stored ones. */
+    @Override
+    protected void renderLiteral(Literal literal, boolean castParameter) {
+        if (DateTimeFunctions.kind(literal) == null) {
+            super.renderLiteral(literal, castParameter);
+        } else {
+            appendSql('?');
+            getParameterBinders().add(literal);
+        }
+    }
+
+    @Override
+    public void visitBinaryArithmeticExpression(BinaryArithmeticExpression expression) {
+        List<Expression> operands = List.of(expression.getLeftHandOperand(), expression.getRightHandOperand());
+        boolean integers = operands.stream()
+                .map(DateTimeFunctions::mapping)
+                .allMatch(type -> type == null || type.getJdbcType().isInteger());
+        BinaryArithmeticOperator operator = expression.getOperator();
+        if (operator == BinaryArithmeticOperator.MODULO) {
+            render(integers ? "(?1%?2)" : "mod(?1,?2)", operands);
+        } else if (operator.getOperatorSqlText() == '/' && !integers) {
+            render("(?1*1.0/?2)", operands); // a NUMERIC column stores 10.00 as an integer
+        } else if (operator == BinaryArithmeticOperator.SUBTRACT) {
+            render("(?1- ?2)", operands); // two minus signs would start a comment
+        } else {
+            super.visitBinaryArithmeticExpression(expression);
+        }
+    }
+
+    @Override
+    protected void renderComparison(Expression left, ComparisonOperator operator, Expression right) {
+        if (right instanceof Every every) {
+            render(comparisonWithAll(operator), List.of(left, every.getSubquery()));
+        } else if (right instanceof Any any) {
+            render("(not " + comparisonWithAll(operator.negated()) + ")", List.of(left, any.getSubquery()));
+        } else {
+            renderCompared(left, right);
+            appendSql(operator.sqlText());
+            renderCompared(right, left);
+        }
+    }
+
+    /** SQLite has no ALL and ANY. The result is true for no rows, and unknown if only a NULL keeps it from being true. */
+    private static String comparisonWithAll(ComparisonOperator operator) {
+        String over = "(with all_(v) as ?2 select %s from all_)";
+        String comparison = switch (operator) {
+            case NOT_EQUAL -> null;
+            case EQUAL -> "?1=" + over.formatted("min(v)") + " and ?1=" + over.formatted("max(v)");
+            case LESS_THAN, LESS_THAN_OR_EQUAL -> "?1" + operator.sqlText() + over.formatted("min(v)");
+            case GREATER_THAN, GREATER_THAN_OR_EQUAL -> "?1" + operator.sqlText() + over.formatted("max(v)");
+            default ->
+                throw new UnsupportedOperationException(
+                        "Lightraft does not support ALL or ANY after" + operator.sqlText());
+        };
+        return comparison == null
+                ? "(?1 not in ?2)"
+                : "(not exists?2 or " + comparison + " and " + over.formatted("nullif(count(v)=count(*),0)") + ")";
+    }
+
+    @Override
+    public void visitBetweenPredicate(BetweenPredicate between) {
+        Expression value = between.getExpression();
+        if (dates.needsTimeOfDay(value, between.getLowerBound())
+                != dates.needsTimeOfDay(value, between.getUpperBound())) {
+            appendSql(between.isNegated() ? "not(" : "(");
+            renderComparison(value, ComparisonOperator.GREATER_THAN_OR_EQUAL, between.getLowerBound());
+            appendSql(" and ");
+            renderComparison(value, ComparisonOperator.LESS_THAN_OR_EQUAL, between.getUpperBound());
+            appendSql(')');
+            return;
+        }
+        renderCompared(value, between.getLowerBound());
+        appendSql(between.isNegated() ? " not between " : " between ");
+        renderCompared(between.getLowerBound(), value);
+        appendSql(" and ");
+        renderCompared(between.getUpperBound(), value);
+    }
+
+    private void renderCompared(Expression value, Expression other) {
+        Literal converted = dates.literalLike(value, other);
+        if (converted != null) {
+            converted.accept(this);
+        } else if (dates.needsTimeOfDay(value, other)) {
+            render(DateTimeSql.Kind.TIMESTAMP.of("?1"), List.of(value));
+        } else {
+            value.accept(this);
+        }
+    }
+
+    @Override
+    public void visitQuerySpec(QuerySpec query) {
+        if (needsRowNumbers(query)) {
+            emulateFetchOffsetWithWindowFunctions(query, true);
+        } else {
+            super.visitQuerySpec(query);
+        }
+    }
+
+    @Override
+    public void visitQueryGroup(QueryGroup query) {
+        if (needsRowNumbers(query)) {
+            emulateFetchOffsetWithWindowFunctions(query, true);
+        } else {
+            super.visitQueryGroup(query);
+        }
+    }
+
+    /** LIMIT knows neither PERCENT nor WITH TIES. */
+    private boolean needsRowNumbers(QueryPart query) {
+        return !isRowsOnlyFetchClauseType(query) && getQueryPartForRowNumbering() != query;
+    }
+
+    @Override
+    public void visitOffsetFetchClause(QueryPart query) {
+        if (!isRowNumberingCurrentQueryPart()) {
+            renderLimitOffsetClause(query);
+        }
+    }
+
+    @Override
+    public void visitQueryPartTableReference(QueryPartTableReference table) {
+        emulateQueryPartTableReferenceColumnAliasing(table);
+    }
+
+    @Override
+    public void visitValuesTableReference(ValuesTableReference table) {
+        emulateValuesTableReferenceColumnAliasing(table);
+    }
+
+    @Override
+    protected void visitConflictClause(ConflictClause clause) {
+        visitStandardConflictClause(clause);
+    }
+
+    @Override
+    protected void renderPartitionItem(Expression item) {
+        if (item instanceof Summarization) {
+            throw new UnsupportedOperationException("Lightraft does not support ROLLUP and CUBE. Use UNION ALL.");
+        } else if (item instanceof Literal) {
+            appendSql("''"); // a number would be a column's position
+        } else {
+            item.accept(this);
+        }
+    }
+
+    /** Hibernate 6 asks the translator; 7 asks the dialect. */
+    @SuppressWarnings("ProtectedMembersInFinalClass")
+    protected boolean supportsSimpleQueryGrouping() {
+        return false;
+    }
+}
