@@ -67,7 +67,10 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 
     <skipTests>false</skipTests>
+    <unit.skip>${skipTests}</unit.skip>
     <lint.skip>${skipTests}</lint.skip>
+    <!-- .ci/run lints the tests too. -->
+    <lint.tests.skip>true</lint.tests.skip>
     <!-- The checks that are off are a matter of taste. -->
     <error-prone>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF
       -Xep:ByteBufferBackingArray:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF
@@ -168,7 +171,7 @@
             <phase>verify</phase>
             <goals><goal>testCompile</goal></goals>
             <configuration>
-              <skip>${lint.skip}</skip>
+              <skip>${lint.tests.skip}</skip>
               <compileSourceRoots><root>${basedir}/test/java</root></compileSourceRoots>
               <outputDirectory>${project.build.directory}/lint-test</outputDirectory>
               <compilerArgs combine.children="append">
@@ -216,6 +219,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <skipTests>${unit.skip}</skipTests>
           <workingDirectory>${root}</workingDirectory>
           <argLine>${native-access} ${test.jvmArguments}</argLine>
           <forkCount>${test.forks}</forkCount>

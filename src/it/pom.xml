@@ -100,6 +100,19 @@
 
   <build>
     <plugins>
+      <!-- The class path for running the benchmarks: see docs/testing.md. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <outputFile>${root}/target/classpath.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Everything here runs in ./mvnw verify, after the jars are built. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Assumptions;
 public final class Oracles {
 
     private static final String MISSING =
-            "its test data are missing. One command gets them: see \"Judges from outside\" in docs/testing.md";
+            "its test data are missing. One command gets them: see \"External test data\" in docs/testing.md";
 
     private Oracles() {}
 

@@ -1,11 +1,17 @@
 package io.lightraft;
 
+import java.util.Random;
 import java.util.stream.LongStream;
 
 /** The seeds that a randomized test runs: 4 % of them in {@code ./mvnw verify}, all of them with {@code -Pthorough}. */
 public final class Seeds {
 
     private Seeds() {}
+
+    /** Returns a new seed on each run, or the one in {@code -Dseed}. The test must print it if it fails. */
+    public static long fresh() {
+        return Long.getLong("seed", new Random().nextLong());
+    }
 
     /**
      * Returns the seeds from 1 to {@code all}, or the first 4 % of them. {@code -Dseeds=FROM-TO} or {@code -Dseeds=ONE}

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * Runs the episodes of {@link SimulationTests} with poison commands, which crash all or some of the processes that
  * apply them, or run out of memory. Acknowledged writes must survive, and the cluster must keep working.
  */
+@Tag("generated")
 class PoisonSimulationTests {
 
     @Test

@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs whole clusters under faults, each determined by its seed. {@link Seeds} explains how to run other seeds. */
+@Tag("generated")
 class SimulationTests {
 
     @Test

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * Markdown table with their ratios, and draws the ratios in target/performance.svg. Ratios depend less on the machine
  * than absolute figures do.
  *
- * <p>Usage, after packaging: {@code java -cp target/modules/lightraft-it/test-classes io.lightraft.bench.ClusterBenchmark [SECONDS [ROUNDS
+ * <p>Usage, after packaging: {@code java io.lightraft.bench.ClusterBenchmark [SECONDS [ROUNDS
  * [NAME...]]]}. SECONDS is the length of each measurement (5). ROUNDS is how often everything runs (1); the medians are
  * printed. Each NAME selects measurements by a part of their name (all). For example, {@code 5 1 "Lightraft: writes/s,
  * 64 clients"} also leaves out etcd.

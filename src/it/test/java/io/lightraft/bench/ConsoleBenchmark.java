@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * Compares writes per second with ten consoles open and with none, in pairs of runs whose order alternates. The
  * consoles are simulated by sending the page's requests, so that no browser uses the machine's processors.
  *
- * <p>Usage, after packaging: {@code java -cp target/modules/lightraft-it/test-classes io.lightraft.bench.ConsoleBenchmark [SECONDS [PAIRS
+ * <p>Usage, after packaging: {@code java io.lightraft.bench.ConsoleBenchmark [SECONDS [PAIRS
  * [CLIENTS]]]}, with the seconds of each measurement (10), the number of pairs (6), and the number of writing clients
  * (64).
  */

@@ -33,7 +33,7 @@ import java.util.UUID;
  * Makes a backup with one day of log from a cluster that takes about a hundred small writes a second: half of them
  * add a row, half change one. {@code restore} is measured with it.
  *
- * <pre>java -cp target/modules/lightraft-it/test-classes:… io.lightraft.bench.DayOfWrites FOLDER [WRITES]</pre>
+ * <pre>java io.lightraft.bench.DayOfWrites FOLDER [WRITES]</pre>
  */
 public final class DayOfWrites {
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Generated sequences of statements give the same results on a cluster as on plain SQLite. */
 @Tag("thorough")
+@Tag("generated")
 class ClusterDifferentialTests {
 
     @TempDir

@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -385,7 +386,7 @@ class TransactionTests {
     @Test
     @Tag("thorough")
     void transfersOverAllNodesNeverChangeTheTotalThoughLeadersStop() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seeds.fresh();
         var threads = Executors.newFixedThreadPool(3);
         List<CompletableFuture<Integer>> tellers = new ArrayList<>();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(6);

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * To add a case, add a file to {@code src/it/test/resources/compatibility}; see {@link Case}. Put it in {@code both} if it
  * can be piped into {@code nc} and also posted as one string. {@code -Dcompatibility.case=PART} runs only some cases.
  */
+@Tag("generated")
 class CompatibilityTests {
 
     private static final boolean THOROUGH = Boolean.getBoolean("thorough");

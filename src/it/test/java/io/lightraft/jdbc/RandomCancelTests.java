@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.embedded.LightraftProperties;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ class RandomCancelTests {
         }
     }
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.fresh();
     private final Random random = new Random(seed);
     private final List<Group> groups = new ArrayList<>();
     private volatile Statement current;

@@ -10,6 +10,7 @@ import io.lightraft.raft.api.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * crashes, compaction, transfers. The properties of figure 3 must hold after each step. When the faults end, the
  * cluster must agree on everything that was acknowledged. The seed is the name of the test.
  */
+@Tag("generated")
 class RandomizedClusterTests {
 
     @ParameterizedTest

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Corrupts random bytes of a database, as a disk might. Either the load is refused, or no later write stops a node. */
 @Tag("thorough")
+@Tag("generated")
 class DamagedFilesTests {
 
     private static final String[] DATABASE = {

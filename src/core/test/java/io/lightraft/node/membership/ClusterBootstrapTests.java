@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes with empty disks begin a cluster, or are admitted to the existing one, and no acknowledged write is lost. */
+@Tag("generated")
 class ClusterBootstrapTests {
 
     private static final int TIMEOUT = SimulatedCluster.ELECTION_TIMEOUT_TICKS;

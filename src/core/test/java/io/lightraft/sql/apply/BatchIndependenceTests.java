@@ -29,12 +29,14 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No result may depend on where batches begin and end, nor on restarts between them. */
+@Tag("generated")
 class BatchIndependenceTests {
 
     private static final List<String> SETUP = List.of(

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Nodes apply the same entries, but each has its own history: restarts, copies from other nodes, rewritten files,
  * checkpoints, concurrent transactions, different batches. None of that may affect a result.
  */
+@Tag("generated")
 class HistoryTests {
 
     private static final int NODES = 3;

@@ -2,6 +2,7 @@ package io.lightraft.sql.function;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import io.lightraft.sql.command.Rules;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -58,7 +59,7 @@ class CommonDatesTests {
     }
 
     private static void compare(int times, int calls) throws SQLException {
-        long seed = new Random().nextLong();
+        long seed = Seeds.fresh();
         try (Connection plain = DriverManager.getConnection("jdbc:sqlite::memory:");
                 Connection ours = DriverManager.getConnection("jdbc:sqlite::memory:");
                 DeterministicFunctions functions =

@@ -2,6 +2,7 @@ package io.lightraft.sql.function;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import io.lightraft.sql.command.Rules;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -179,7 +180,7 @@ class DateFunctionsTests {
 
     @Test
     void giveWhatSqliteGivesForRandomTimesAndModifiers() throws SQLException {
-        long seed = new Random().nextLong();
+        long seed = Seeds.fresh();
         Random random = new Random(seed);
         for (int i = 0; i < RANDOM_CALLS; i++) {
             List<@Nullable Object> arguments = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.lightraft.Seeds;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -151,7 +152,7 @@ class VectorFunctionsTests {
 
     @Test
     void writeNumbersAsFormatDoes() throws SQLException {
-        long seed = new Random().nextLong();
+        long seed = Seeds.fresh();
         Random random = new Random(seed);
         for (int i = 0; i < 1_000; i++) {
             double number = i % 2 == 0

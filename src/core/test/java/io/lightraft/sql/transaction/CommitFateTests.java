@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that forgets the transaction, a new leader with or without the entry, a database that has forgotten the key, and a
  * node that is cut off.
  */
+@Tag("generated")
 class CommitFateTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(200);

@@ -13,10 +13,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generated transactions of all kinds, interleaved, must be equivalent to plain SQLite running them in log order. */
+@Tag("generated")
 class SerializabilityTests {
 
     private static final int TURNS = 400;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.sun.management.ThreadMXBean;
+import io.lightraft.Seeds;
 import io.lightraft.node.transport.RandomFrames;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.HardState;
@@ -28,7 +29,7 @@ class FrameCodecTests {
 
     @Test
     void everyFrameComesBackAsItWas() throws ProtocolException {
-        long seed = new Random().nextLong();
+        long seed = Seeds.fresh();
         RandomFrames frames = new RandomFrames(seed);
         for (int round = 0; round < 100; round++) {
             for (int kind = 0; kind < frames.kinds(); kind++) {
@@ -159,7 +160,7 @@ class FrameCodecTests {
 
     @Test
     void flippedAndCutLinesAreFramesOrProtocolExceptions() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.fresh();
         Random random = new Random(seed);
         RandomFrames frames = new RandomFrames(seed);
         for (int round = 0; round < 5000; round++) {

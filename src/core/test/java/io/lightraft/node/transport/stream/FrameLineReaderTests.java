@@ -3,6 +3,7 @@ package io.lightraft.node.transport.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.lightraft.Seeds;
 import io.lightraft.node.transport.frame.ProtocolException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -19,7 +20,7 @@ class FrameLineReaderTests {
 
     @Test
     void givesEveryLineWhateverPiecesTheyComeIn() throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Seeds.fresh();
         Random random = new Random(seed);
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
