@@ -125,6 +125,32 @@ class StuckReaderTests {
     }
 
     @Test
+    @Tag("thorough")
+    void answersATransactionInTimeAndReplacesTheFileWhileItsQueryIsStuck() throws IOException {
+        Log.run(
+                node.machine,
+                "CREATE VIRTUAL TABLE f USING fts5(b)",
+                "INSERT INTO f VALUES(replace(hex(zeroblob(25000)), '00', 'w '))");
+        answer("BEGIN", LONG);
+
+        assertThat(answer("SELECT snippet(f, 0, '[', ']', '', 10) FROM f('w')", SHORT))
+                .singleElement()
+                .asString()
+                .contains("timeout");
+        assertThat(node.transactions.stuckQueries()).isOne();
+        answer("ROLLBACK", LONG);
+        Path rewritten = directory.resolve("rewritten");
+        node.machine.rewriteTo(rewritten);
+        node.machine.replaceWith(rewritten);
+        Log.run(node.machine, "UPDATE t SET a = 'new'");
+        await().atMost(Duration.ofMinutes(2)).until(() -> node.transactions.stuckQueries() == 0);
+
+        assertThat(Path.of(node.machine.file() + "-wal")).isNotEmptyFile();
+        answer("BEGIN", LONG);
+        assertThat(answer("SELECT a FROM t", LONG)).contains("row [new]");
+    }
+
+    @Test
     void finishesAReplacementThatACrashHasInterrupted() throws IOException {
         Path file = node.machine.file();
         Path copy = directory.resolve("copy");
@@ -204,6 +230,11 @@ class StuckReaderTests {
                 .asString()
                 .startsWith("failed 18")
                 .contains("Split the query");
+        answer("BEGIN", LONG);
+        assertThat(answer("SELECT " + (column + ", ").repeat(1900) + "1 FROM t", LONG))
+                .singleElement()
+                .asString()
+                .startsWith("failed 18");
         assertThat(answer("SELECT length(hex(a)) FROM t", LONG)).contains("row [30000000]");
     }
 }

@@ -122,8 +122,8 @@ class ManagementConfiguration {
     }
 
     @Bean
-    HealthIndicator readersHealthIndicator(ReaderPool readers) {
-        return new ReadersHealth(readers::stuckQueries);
+    HealthIndicator readersHealthIndicator(ReaderPool readers, TransactionServer transactions) {
+        return new ReadersHealth(() -> readers.stuckQueries() + transactions.stuckQueries());
     }
 
     /** {@code diskSpace} in /actuator/health. Checks the disk with the data, not that of the working directory. */

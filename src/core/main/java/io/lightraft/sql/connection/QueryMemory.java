@@ -1,5 +1,7 @@
 package io.lightraft.sql.connection;
 
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +24,7 @@ public final class QueryMemory {
     public static final long UNKNOWN = -1;
 
     public static final String EXCEEDED = "the query was stopped because this node's memory grew too much while it ran."
-            + " Compute fewer or shorter values at once, or raise -Xmx.";
+            + " Compute fewer or shorter values at once, or raise -Xmx";
 
     private static final long MIN_BUDGET = 256L << 20;
     private static final int VALUES_IN_BUDGET = 8;
@@ -63,13 +65,23 @@ public final class QueryMemory {
 
         /** Returns the error to report instead of SQLite's. */
         public SQLException explain(SQLException e) {
-            if (lower == usual || !LongTexts.isTooLong(e)) {
-                return e;
-            }
-            return new SQLiteException(
-                    "string or blob too big: this query may hold " + values + " values at once, so each is limited to "
-                            + lower + " bytes. Split the query, or raise -Xmx.",
-                    SQLiteErrorCode.SQLITE_TOOBIG);
+            return lower < usual && LongTexts.isTooLong(e)
+                    ? new SQLiteException(message(), SQLiteErrorCode.SQLITE_TOOBIG)
+                    : e;
+        }
+
+        /** Returns the result to report instead of SQLite's. */
+        public StatementResult explain(StatementResult result) {
+            return lower < usual
+                            && result instanceof StatementResult.Failed failed
+                            && failed.code() == SqlErrors.TOO_BIG
+                    ? new StatementResult.Failed(failed.code(), message())
+                    : result;
+        }
+
+        private String message() {
+            return "string or blob too big: this query may hold " + values + " values at once, so each is limited to "
+                    + lower + " bytes. Split the query, or raise -Xmx.";
         }
 
         @Override

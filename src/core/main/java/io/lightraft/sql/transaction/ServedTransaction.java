@@ -10,6 +10,7 @@ import io.lightraft.sql.activity.TransactionReport.Transaction;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Replay;
 import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.latency.StatementShape;
@@ -118,6 +119,15 @@ final class ServedTransaction {
                     .orElse("");
         }
         return runner.run(request, () -> tookTooLong);
+    }
+
+    /** Returns the reply to a request that is still running although the transaction has ended. */
+    TransactionReply replyAfterEnd() {
+        String reason = String.valueOf(live.endReason());
+        return tookTooLong
+                ? new TransactionReply(
+                        Status.ENDED, "", List.of(new StatementResult.Failed(SqlErrors.TIMED_OUT, reason)), live.term())
+                : reply(Status.GONE, reason);
     }
 
     private TransactionReply reply(Status status, String message) {

@@ -10,12 +10,18 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.QueryCosts;
+import io.lightraft.sql.connection.QueryMemory;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.rowid.RowidInserts;
 import io.lightraft.sql.table.IdempotencyStore;
+import io.lightraft.sql.text.QueryCost;
+import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +39,10 @@ final class TransactionConnection {
     private final CommandExecutor executor;
     private final ClusterLimits limits;
     private final WriteGate gate;
+    private final QueryCosts costs;
+    /** The tables that are named like shadow tables, but are known not to be. */
+    private final Set<String> ordinaryTables = new HashSet<>();
+
     private @Nullable RowidInserts inserts;
     private @Nullable ObjLongConsumer<String> onRowWritten;
     private boolean beganAsWriter;
@@ -42,7 +52,13 @@ final class TransactionConnection {
         gate = machine.writeGate();
         generation = gate.generation();
         limits = machine.limits();
-        writer = new WriteConnection(machine.file(), limits);
+        machine.openingLock().lock();
+        try {
+            writer = new WriteConnection(machine.file(), limits);
+        } finally {
+            machine.openingLock().unlock();
+        }
+        costs = new QueryCosts(writer.connection());
         inserts = new RowidInserts(writer);
         try {
             executor = new CommandExecutor(writer);
@@ -114,7 +130,10 @@ final class TransactionConnection {
     /** Checks a write against the transaction's schema. Returns why it is refused, or null if it may run. */
     @Nullable
     String complaint(String sql) throws SQLException {
-        return ShadowTables.complaint(writer.connection(), sql);
+        if (inserts == null) { // it has changed the schema, and may do so again or undo it
+            ordinaryTables.clear();
+        }
+        return ShadowTables.complaint(writer.connection(), sql, SqlHead.of(sql), ordinaryTables);
     }
 
     /** Notes that what the connection knows of the schema will be no good any more, nor for the next transaction. */
@@ -135,7 +154,13 @@ final class TransactionConnection {
 
     /** Runs a read, which sees the transaction's snapshot and its own writes. */
     StatementResult read(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
-        return executor.read(recorded);
+        QueryCost cost = costs.of(recorded.statement().sql());
+        if (cost.isOrdinary()) {
+            return executor.read(recorded);
+        }
+        try (QueryMemory.LengthLimit limit = new QueryMemory.LengthLimit(writer.connection(), limits, cost.values())) {
+            return limit.explain(executor.read(recorded));
+        }
     }
 
     /** Runs one of Lightraft's own statements. */

@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.Deadline;
@@ -13,7 +14,6 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.FileUser;
-import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.rowid.RowidReservations;
 import io.lightraft.sql.rowid.TransactionRowids;
 import io.lightraft.sql.transaction.TransactionReply.Status;
@@ -50,7 +50,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private static final String ENDED_BY_OPERATOR = "an operator ended it";
     private static final int MAX_OPEN = 256;
     private static final long POLL_MILLIS = 50;
-    private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * How long the outcome of a COMMIT is kept for repeated requests. Later, the session's node finds it in its own
@@ -82,8 +82,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final LeaderServices services;
     private final TransactionTime time;
     private final ScheduledThreadPoolExecutor clock;
-    /** The threads that append long transactions to the log. */
+    /** The threads that append long transactions to the log, and run statements that may get stuck. */
     private final ExecutorService appenders;
+
+    private final QueryWatch queries;
 
     /**
      * Creates the server, and starts checking for overdue transactions.
@@ -115,6 +117,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         machine.addUser(this);
         clock = new ScheduledThreadPoolExecutor(1, task -> thread(task, "transactions-"));
         appenders = Executors.newCachedThreadPool(task -> thread(task, "long-commit-"));
+        queries = new QueryWatch(appenders);
         connections = new TransactionConnections(machine);
         machine.onRowWritten((table, rowid) -> reservations.written(table, rowid, null));
         SharedWriter writer = new SharedWriter(
@@ -136,7 +139,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     }
 
     private Thread thread(Runnable task, String name) {
-        Thread thread = new Thread(task, name + machine.file().getFileName());
+        Thread thread = new Thread(null, task, name + machine.file().getFileName(), DaemonThreads.STACK_BYTES);
         thread.setDaemon(true);
         return thread;
     }
@@ -177,7 +180,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         } catch (ReplicaException.Busy e) {
             return TransactionReply.of(Status.GONE, String.valueOf(e.getMessage()));
         }
-        TransactionReply reply = served.answer(request);
+        TransactionReply reply = queries.answer(served, request);
         if (request.kind() == TransactionRequest.Kind.COMMIT && served.isSettled()) {
             answered.put(request.transaction(), served);
             open.remove(request.transaction());
@@ -193,6 +196,11 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     /** How many transactions are open here; none unless this node leads. May be called by any thread. */
     public long openTransactions() {
         return openCount.get();
+    }
+
+    /** Returns how many statements outlive their transactions, because SQLite can't interrupt them. */
+    public int stuckQueries() {
+        return queries.stuckCount();
     }
 
     public TransactionStats stats() {
@@ -321,6 +329,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 oldest.remove();
             }
         }
+        queries.limitMemory(open.values(), machine.limits());
         connections.shrink();
     }
 
@@ -352,6 +361,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     @Override
     public void resume() {
+        machine.writeGate().nextGeneration(); // a connection that comes back late has the old file
         connections.reopen();
     }
 
@@ -364,7 +374,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         try {
             do {
                 if (deadline.hasPassed()) {
-                    throw new NodeFault("a transaction on " + machine.file() + " does not end. Start the node again.");
+                    log.warn("A transaction on {} is stuck in a call that SQLite can't interrupt", machine.file());
+                    return;
                 }
                 open.values().forEach(served -> served.live.close(reason));
             } while (!connections.awaitClosed(POLL_MILLIS));

@@ -125,7 +125,10 @@ class TransactionServerTests {
         List<Statement> statements = new AbstractList<>() {
             @Override
             public Statement get(int index) {
-                if (index == 1 && !failed[0]) {
+                boolean isRun = StackWalker.getInstance()
+                        .walk(frames ->
+                                frames.anyMatch(frame -> frame.getClassName().equals(RequestRunner.class.getName())));
+                if (index == 1 && isRun && !failed[0]) {
                     failed[0] = true;
                     throw new OutOfMemoryError("Java heap space");
                 }

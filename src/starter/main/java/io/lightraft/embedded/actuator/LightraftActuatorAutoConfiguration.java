@@ -59,7 +59,8 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
     HealthIndicator lightraftReadersHealthIndicator(EmbeddedNode node) {
         return new ReadersHealth(() -> {
             ReaderPool readers = node.part(ReaderPool.class);
-            return readers == null ? 0 : readers.stuckQueries();
+            TransactionServer transactions = node.part(TransactionServer.class);
+            return readers == null || transactions == null ? 0 : readers.stuckQueries() + transactions.stuckQueries();
         });
     }
 

@@ -1,0 +1,112 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.QueryMemory;
+import io.lightraft.sql.text.AsciiCase;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Limits the time and memory of statements in transactions where an interrupt is not enough. Thread-safe. */
+final class QueryWatch {
+
+    private static final Logger log = LoggerFactory.getLogger(QueryWatch.class);
+
+    private static final int POLL_MILLIS = 200;
+    private static final int MAX_STUCK = 4;
+
+    /** The native memory of the process when a request was first seen. */
+    private record Start(long requestNanos, long nativeBytes) {}
+
+    private final Executor threads;
+    private final Set<ServedTransaction> stuck = ConcurrentHashMap.newKeySet();
+    private Map<ServedTransaction, Start> starts = Map.of();
+
+    /** @param threads must have a stack that is large enough for SQL */
+    QueryWatch(Executor threads) {
+        this.threads = threads;
+    }
+
+    /** Returns how many statements are still running although their transactions have ended. */
+    int stuckCount() {
+        return stuck.size();
+    }
+
+    /** Answers a request. One that may ignore interrupts runs on another thread, so that it can be given up. */
+    TransactionReply answer(ServedTransaction served, TransactionRequest request) {
+        if (!mayGetStuck(request)) {
+            return served.answer(request);
+        }
+        if (stuck.size() >= MAX_STUCK) {
+            served.live.close("earlier statements of this kind are still running, and can't be interrupted");
+        }
+        try {
+            return await(served, CompletableFuture.supplyAsync(() -> served.answer(request), threads));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RejectedExecutionException e) {
+            log.debug("The server is closed", e);
+        }
+        served.live.close("the leader is shutting down");
+        return served.replyAfterEnd();
+    }
+
+    /** Judges by the text alone, because every request of every transaction passes here. */
+    private static boolean mayGetStuck(TransactionRequest request) {
+        return request.command().statements().stream()
+                .anyMatch(one -> AsciiCase.contains(one.sql(), "snippet") || AsciiCase.contains(one.sql(), "_patch"));
+    }
+
+    private TransactionReply await(ServedTransaction served, CompletableFuture<TransactionReply> reply)
+            throws InterruptedException {
+        while (true) {
+            boolean wasOver = served.isOver();
+            try {
+                return reply.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("a statement has no answer", e.getCause());
+            } catch (TimeoutException e) {
+                if (wasOver) {
+                    if (stuck.add(served)) {
+                        log.warn(
+                                "SQLite can't interrupt a statement of {}; it uses a core until it ends",
+                                served.client);
+                        reply.whenComplete((late, failure) -> stuck.remove(served));
+                    }
+                    return served.replyAfterEnd();
+                }
+            }
+        }
+    }
+
+    /** Ends a transaction that only reads if the process has grown too much during its current request. */
+    synchronized void limitMemory(Collection<ServedTransaction> open, ClusterLimits limits) {
+        List<ServedTransaction> reading = open.stream()
+                .filter(served -> served.isWorking() && !served.runner.isWaiting() && !served.holdsLock())
+                .toList();
+        long now = reading.isEmpty() ? QueryMemory.UNKNOWN : QueryMemory.nativeBytes();
+        Map<ServedTransaction, Start> seen = new HashMap<>();
+        for (ServedTransaction served : reading) {
+            Start start = starts.get(served);
+            if (start == null || start.requestNanos != served.usedNanos()) {
+                start = new Start(served.usedNanos(), now);
+            }
+            if (now - start.nativeBytes > QueryMemory.budget(limits, reading.size())) {
+                served.live.close(QueryMemory.EXCEEDED);
+            }
+            seen.put(served, start);
+        }
+        starts = seen;
+    }
+}
