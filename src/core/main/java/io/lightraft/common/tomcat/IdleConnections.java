@@ -88,10 +88,10 @@ final class IdleConnections implements Runnable {
             if (connection.isClosed() || !connection.interestOpsHas(SelectionKey.OP_READ)) {
                 return;
             }
+            // Tomcat then ends a request that has begun. It also keeps close() from waiting for more data.
+            connection.getSocket().getIOChannel().shutdownInput();
             if (locked && connection.getCurrentProcessor() == null) {
                 connection.close();
-            } else { // a request has begun, which Tomcat has to end itself
-                connection.getSocket().getIOChannel().shutdownInput();
             }
         } catch (IOException e) {
             log.debug("An idle connection was closed already", e);

@@ -33,6 +33,7 @@ class IdleConnectionsTests {
             protocol.setMaxThreads(threads);
             protocol.setConnectionTimeout(50_000);
         });
+        DrainBodyValve.install(server); // as on the http port, so that closing lingers
         server.add("/", new HttpServlet() {
             @Override
             protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -81,6 +82,16 @@ class IdleConnectionsTests {
     void answersWhenSilentClientsHoldAllConnections(String sent) throws IOException {
         start(FULL, 100);
         flood(sent);
+
+        assertThat(reply(connect(GET))).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void closesManyConnectionsQuickly() throws IOException {
+        start(400, 100);
+        for (int i = 0; i < 700; i++) {
+            connect("");
+        }
 
         assertThat(reply(connect(GET))).startsWith("HTTP/1.1 200");
     }
