@@ -3,6 +3,7 @@ package io.lightraft.server;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamReadException;
 
 /** Explains to a client why its JSON can't be parsed. */
@@ -15,6 +16,16 @@ public final class JsonErrors {
             Pattern.DOTALL);
 
     private JsonErrors() {}
+
+    /** Whether the text is not JSON at all, rather than JSON of the wrong shape. */
+    public static boolean isSyntaxError(JacksonException failure) {
+        String message = String.valueOf(failure.getOriginalMessage());
+        return failure instanceof StreamReadException
+                || failure instanceof JacksonIOException
+                || failure.getCause() instanceof StreamReadException
+                || message.startsWith("No content")
+                || message.startsWith("Trailing token");
+    }
 
     /** Returns the end of a message, such as {@code at line 1, column 9: Unexpected end-of-input}. */
     public static String positionAndCause(JacksonException failure) {

@@ -16,7 +16,6 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -82,7 +81,7 @@ final class Json {
             }
             throw invalid("the body is null");
         } catch (JacksonException e) {
-            if (e instanceof StreamReadException || e.getCause() instanceof StreamReadException) {
+            if (JsonErrors.isSyntaxError(e)) {
                 throw invalid("invalid JSON body" + JsonErrors.positionAndCause(e));
             }
             throw invalid(
