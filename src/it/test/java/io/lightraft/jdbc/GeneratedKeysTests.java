@@ -12,6 +12,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,7 +117,11 @@ class GeneratedKeysTests extends StatementFixture {
                 writer.setAutoCommit(false);
                 Statement insert = writer.createStatement();
                 insert.execute("SELECT 1");
-                insert.executeUpdate("INSERT INTO t(v) VALUES(0)", Statement.RETURN_GENERATED_KEYS);
+                // On one thread the driver would release a write lock, and hide that one was taken.
+                FutureTask<Integer> write = new FutureTask<>(
+                        () -> insert.executeUpdate("INSERT INTO t(v) VALUES(0)", Statement.RETURN_GENERATED_KEYS));
+                new Thread(write).start();
+                assertThat(write.get()).isOne();
                 keys.add(text(insert.getGeneratedKeys()));
                 proxy.loses = "pragma_"; // another lookup would end its transaction
             }
