@@ -19,6 +19,7 @@ import io.lightraft.sql.function.NodeFunctions;
 import io.lightraft.sql.function.OverridingFunction;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.VirtualTableRow;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -54,6 +55,7 @@ final class StatementRunner implements AutoCloseable {
     private final DeterministicFunctions functions;
     private final NodeFunctions ofNode;
     private final LongTexts texts;
+    private final LongTexts patches;
     private final SchemaChanges schema;
     private final PlainQueries queries;
     /** Null before version 4 of the rules, where {@link OlderRowidCheck} takes its place. */
@@ -82,6 +84,7 @@ final class StatementRunner implements AutoCloseable {
         ofNode = new NodeFunctions(writer.connection(), rules);
         budget.attach(writer.connection());
         texts = LongTexts.ofWriter(writer.connection(), limits.maxValueBytes(), rules.areAtLeast(4));
+        patches = LongTexts.ofPatches(writer.connection(), limits.maxValueBytes());
     }
 
     void stopWhen(BooleanSupplier condition) {
@@ -93,6 +96,9 @@ final class StatementRunner implements AutoCloseable {
         returnableBytes = limits.maxReturnedBytes();
         budget.reset(steps);
         isTransaction = steps == StepBudget.UNLIMITED;
+        if (!isTransaction && rules.limitAmplification()) {
+            budget.makeProportional();
+        }
         undone();
         changedSchema = false;
         mayHavePickedRowid = false;
@@ -112,6 +118,7 @@ final class StatementRunner implements AutoCloseable {
         }
         counts.forgetSchema();
         texts.forgetSchema();
+        patches.forgetSchema();
         queries.forgetSchema();
         writer.cache().clear();
     }
@@ -194,6 +201,7 @@ final class StatementRunner implements AutoCloseable {
     private StatementResult checkAndRun(Statement statement, SqlHead head, Moment moment, int number)
             throws SQLException {
         ran = false;
+        budget.credit(() -> SqlLexer.countTokens(statement.sql()));
         if (isTransaction && rules.areAtLeast(4)) {
             returnableBytes = limits.maxReturnedBytes();
         }
@@ -281,6 +289,10 @@ final class StatementRunner implements AutoCloseable {
     /** Runs a statement, switching to replacement functions if a text is too long for SQLite's own. */
     private StatementResult executeWithTextLimits(Statement statement, SqlHead head) throws SQLException {
         boolean limited = false;
+        boolean hasPatches = !isTransaction && rules.limitAmplification() && patches.hasSlowCalls(statement.sql());
+        if (hasPatches && !patches.isLimitSafe()) {
+            return TOO_HEAVY;
+        }
         if (isTransaction && texts.hasSlowCalls(statement.sql())) {
             texts.replaceFunctions(); // a write that hit the length limit would end the transaction
         } else if (!isTransaction) {
@@ -289,6 +301,9 @@ final class StatementRunner implements AutoCloseable {
             }
             limited = texts.limit(statement.sql());
         }
+        if (hasPatches) {
+            patches.limit(statement.sql());
+        }
         long rowid = counts.rowid();
         long affected = counts.rowsAffected();
         try {
@@ -296,13 +311,15 @@ final class StatementRunner implements AutoCloseable {
         } catch (SQLException e) {
             if (limited && LongTexts.isTooLong(e)) {
                 return LONG_TEXTS;
+            } else if (hasPatches && LongTexts.isTooLong(e)) {
+                return TOO_HEAVY;
             } else if (!texts.isTooComplex(e)) {
                 throw e;
             } else if (!isTransaction) {
                 return TOO_HEAVY; // no other entry may be planned without SQLite's own LIKE
             }
         } finally {
-            texts.unlimit();
+            unlimit();
         }
         texts.allowLongPatterns(statement, false);
         writer.markForReopen();
@@ -311,6 +328,11 @@ final class StatementRunner implements AutoCloseable {
             counts.runSavepointStatement(CommandExecutor.ROLLBACK_TO);
         }
         return once(statement, head);
+    }
+
+    private void unlimit() throws SQLException {
+        patches.unlimit();
+        texts.unlimit();
     }
 
     /**
@@ -398,7 +420,7 @@ final class StatementRunner implements AutoCloseable {
     private StatementResult result(Statement statement, SqlHead head, Cursor cursor) throws SQLException {
         List<List<@Nullable Object>> rows = cursor.all(returnableBytes);
         returnableBytes -= cursor.bytes();
-        texts.unlimit();
+        unlimit();
         if (rows == null) {
             return new StatementResult.Failed(
                     SqlErrors.TOO_BIG,

@@ -26,4 +26,12 @@ public record Rules(int version) {
     public boolean allowGroupCommit() {
         return areAtLeast(5);
     }
+
+    /**
+     * Whether an entry's budget of steps depends on the size of its statements, and its JSON patches must be short. A
+     * write that amplifies its input then runs on the leader first, where it can be stopped.
+     */
+    public boolean limitAmplification() {
+        return areAtLeast(5);
+    }
 }

@@ -40,7 +40,13 @@ public final class LongTexts {
             "instr", 200_000,
             "replace", 200_000);
 
-    private static final String LAST_LETTERS = "mxreMXRE";
+    /** Functions with quadratic time that have no replacement. A write that exceeds their limit is heavy. */
+    private static final Map<String, Integer> PATCHES = Map.of("json_patch", 100_000, "jsonb_patch", 100_000);
+
+    private static final String LAST_LETTERS = "mxrehMXREH";
+
+    private static final String OLD_FULL_TEXT =
+            "SELECT 1 FROM main.sqlite_schema WHERE type = 'table' AND substr(name, -7) = '_segdir'";
 
     /** How often a reader checks the schema. Missing a brand-new definition only makes a statement slow. */
     private static final long POLL_NANOS = 100_000_000;
@@ -62,6 +68,7 @@ public final class LongTexts {
     private static final Pattern FROM_A_QUOTE_ON = Pattern.compile("[\"'`].*", Pattern.DOTALL);
 
     private final SQLiteConnection connection;
+    private final Map<String, Integer> functions;
     private final int maxValueBytes;
     /** Whether the connection writes. A writer is told of every schema change, so it doesn't poll. */
     private final boolean isWriter;
@@ -77,9 +84,15 @@ public final class LongTexts {
 
     private boolean known;
 
-    private LongTexts(SQLiteConnection connection, int maxValueBytes, boolean patterns, boolean isWriter)
+    private LongTexts(
+            SQLiteConnection connection,
+            Map<String, Integer> functions,
+            int maxValueBytes,
+            boolean patterns,
+            boolean isWriter)
             throws SQLException {
         this.connection = connection;
+        this.functions = functions;
         this.isWriter = isWriter;
         this.maxValueBytes = maxValueBytes;
         takesPatterns = !patterns;
@@ -90,7 +103,7 @@ public final class LongTexts {
 
     /** Creates the guard for a reader, which polls for schema changes. */
     public static LongTexts ofReader(SQLiteConnection connection, int maxValueBytes) throws SQLException {
-        return new LongTexts(connection, maxValueBytes, true, false);
+        return new LongTexts(connection, SHORT, maxValueBytes, true, false);
     }
 
     /**
@@ -101,7 +114,20 @@ public final class LongTexts {
      */
     public static LongTexts ofWriter(SQLiteConnection connection, int maxValueBytes, boolean patterns)
             throws SQLException {
-        return new LongTexts(connection, maxValueBytes, patterns, true);
+        return new LongTexts(connection, SHORT, maxValueBytes, patterns, true);
+    }
+
+    /** Creates a writer's guard for json_patch. Its limit comes on top of the other guard's, and is lifted first. */
+    public static LongTexts ofPatches(SQLiteConnection connection, int maxValueBytes) throws SQLException {
+        return new LongTexts(connection, PATCHES, maxValueBytes, false, true);
+    }
+
+    /** Whether a lowered limit can only cause errors. FTS3 and FTS4 would silently store NULL for a long block. */
+    public boolean isLimitSafe() throws SQLException {
+        try (PreparedStatement select = ((Connection) connection).prepareStatement(OLD_FULL_TEXT);
+                ResultSet row = select.executeQuery()) {
+            return !row.next();
+        }
     }
 
     /** Makes the next statement read the schema again. Call it when the schema has changed, or a change was undone. */
@@ -120,7 +146,8 @@ public final class LongTexts {
         if (callLimit == 0) {
             return false;
         }
-        usual = connection.getDatabase().limit(SQLiteLimits.SQLITE_LIMIT_LENGTH.getId(), callLimit);
+        usual = connection.getDatabase().limit(SQLiteLimits.SQLITE_LIMIT_LENGTH.getId(), -1);
+        connection.getDatabase().limit(SQLiteLimits.SQLITE_LIMIT_LENGTH.getId(), Math.min(usual, callLimit));
         return true;
     }
 
@@ -132,7 +159,7 @@ public final class LongTexts {
     /** Returns the longest text that is safe for the statement, or 0 if it needs no limit. */
     private int statementLimit(String sql) throws SQLException {
         checkSchema();
-        int callLimit = callLimit(sql);
+        int callLimit = callLimit(sql, functions);
         if (!definitions.isEmpty()) {
             callLimit = shorter(callLimit, ofDefinitions(sql, definitions));
         }
@@ -211,7 +238,7 @@ public final class LongTexts {
                 String name = FROM_A_QUOTE_ON
                         .matcher(AsciiCase.lower(row.getString(1)))
                         .replaceFirst("");
-                int callLimit = callLimit(row.getString(2));
+                int callLimit = callLimit(row.getString(2), functions);
                 if (callLimit > 0) {
                     found.merge(name, callLimit, Math::min);
                 } else {
@@ -227,6 +254,10 @@ public final class LongTexts {
 
     /** Returns the lowest length limit of the calls in a statement, or 0 if it has no slow call. */
     static int callLimit(String text) {
+        return callLimit(text, SHORT);
+    }
+
+    private static int callLimit(String text, Map<String, Integer> functions) {
         String sql = withoutComments(text);
         int callLimit = 0;
         for (int open = sql.indexOf('('); open >= 0; open = sql.indexOf('(', open + 1)) {
@@ -241,7 +272,7 @@ public final class LongTexts {
             while (start > 0 && (Character.isLetterOrDigit(sql.charAt(start - 1)) || sql.charAt(start - 1) == '_')) {
                 start--;
             }
-            Integer known = SHORT.get(sql.substring(start, end).toLowerCase(Locale.ROOT));
+            Integer known = functions.get(sql.substring(start, end).toLowerCase(Locale.ROOT));
             if (known != null && hasSeveralArguments(sql, open + 1)) {
                 callLimit = shorter(callLimit, known);
             }

@@ -1,7 +1,10 @@
 package io.lightraft.sql.function;
 
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 
@@ -20,6 +23,18 @@ public final class StepBudget extends ProgressHandler {
 
     private static final int STRIDE = 1_000;
 
+    /** The share of an entry's maximum that it gets regardless of its size, and the least that this amounts to. */
+    private static final int BASE_DIVISOR = 200;
+
+    private static final int MIN_BASE = 25_000;
+    private static final int STEPS_PER_TOKEN = 50;
+
+    /** The statements whose tokens have not been added to the budget yet. Few entries ever need that. */
+    private final Deque<LongSupplier> uncredited = new ArrayDeque<>();
+
+    /** The part of the maximum that statements can still add to the budget. */
+    private long reserve;
+
     private long left;
     private boolean counting;
     private BooleanSupplier stop = () -> false;
@@ -31,7 +46,22 @@ public final class StepBudget extends ProgressHandler {
     /** Gives a new entry its budget, in steps of SQLite's virtual machine. */
     public void reset(long steps) {
         left = steps;
+        reserve = 0;
+        uncredited.clear();
         counting = false;
+    }
+
+    /** Holds back most of the budget, which then grows with each statement that is passed to {@link #credit}. */
+    public void makeProportional() {
+        reserve = Math.max(0, left - Math.max(MIN_BASE, left / BASE_DIVISOR));
+        left -= reserve;
+    }
+
+    /** Adds steps for a statement that is about to run. It counts tokens, so long values add no more than short ones. */
+    public void credit(LongSupplier tokens) {
+        if (reserve > 0) {
+            uncredited.add(tokens);
+        }
     }
 
     /**
@@ -56,6 +86,11 @@ public final class StepBudget extends ProgressHandler {
     protected int progress() {
         if (counting) {
             left -= STRIDE;
+        }
+        while (left < 0 && !uncredited.isEmpty()) {
+            long steps = Math.min(reserve, STEPS_PER_TOKEN * uncredited.remove().getAsLong());
+            reserve -= steps;
+            left += steps;
         }
         return counting && (left < 0 || stop.getAsBoolean()) ? 1 : 0;
     }

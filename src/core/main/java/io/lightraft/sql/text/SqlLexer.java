@@ -17,6 +17,15 @@ public final class SqlLexer {
         this.text = text;
     }
 
+    public static long countTokens(String text) {
+        SqlLexer lexer = new SqlLexer(text);
+        long count = 0;
+        while (lexer.next() != null) {
+            count++;
+        }
+        return count;
+    }
+
     public static List<Token> tokens(String text) {
         SqlLexer lexer = new SqlLexer(text);
         List<Token> tokens = new ArrayList<>();
