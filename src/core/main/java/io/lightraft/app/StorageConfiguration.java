@@ -9,6 +9,7 @@ import io.lightraft.node.storage.DurableLogOptions;
 import io.lightraft.node.storage.segment.LogIdentity;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,7 @@ class StorageConfiguration {
     SqliteStateMachine stateMachine(ClusterConfig cluster, NodeConfig node, DurableLog lockHolder) {
         SqliteStateMachine machine =
                 SqliteStateMachine.open(cluster.driver().database(node.index()), cluster.initialLimits());
+        machine.limitEntries(Duration.ofMillis(cluster.limits().workMs()));
         Map<String, Long> inForce = machine.limits().settingsByName();
         cluster.initialLimits().settingsByName().forEach((name, value) -> {
             if (!value.equals(inForce.get(name))) {

@@ -73,7 +73,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     /** How long each batch took. */
     final DurationStats applies = new DurationStats();
 
-    private final StateMachine<R> stateMachine;
+    final StateMachine<R> stateMachine;
     private final Function<ConfChange, MembershipAfterChange> membershipAfter;
     private final BiConsumer<List<AppliedEntry<R>>, List<Message>> applied;
     private final LogCompaction compaction;
@@ -90,6 +90,9 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
 
     /** The index of the entry to apply as a failed write; 0 for none. */
     private long failed;
+
+    /** The last entry that was cancelled while it ran. It is given up instead of being tried again. */
+    private volatile @Nullable GiveUp cancelled;
 
     private final List<AppliedEntry<R>> unreported = new ArrayList<>();
 
@@ -132,6 +135,21 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
             }
         }
+    }
+
+    /** Interrupts an entry that is being applied, and has it given up. May be called on any thread. */
+    void cancel(GiveUp order) {
+        cancelled = order;
+        stateMachine.cancel(order.index());
+    }
+
+    /** Gives an entry up if it was cancelled and has not been applied. Returns null otherwise. */
+    private @Nullable StuckEntry giveUpIfCancelled(long index) {
+        GiveUp order = cancelled;
+        if (order == null || order.index() != index || stateMachine.applied().index() >= index) {
+            return null;
+        }
+        return attempts.exhausted(index, order.reason(), order.ordered());
     }
 
     /** Continues after a snapshot that has replaced the state. Called on the worker's thread. */
@@ -284,6 +302,10 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
             compaction.drop(index);
             return null;
         }
+        StuckEntry givenUp = giveUpIfCancelled(index);
+        if (givenUp != null) {
+            return givenUp;
+        }
         boolean tried = entry.header() != null;
         StuckEntry exhausted = tried ? attempts.begin(index) : null;
         if (exhausted != null && stateMachine.applied().index() < index) {
@@ -300,7 +322,8 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 attempts.forget(index);
                 return null;
             }
-            return attempts.failed(index, String.valueOf(e.getMessage()));
+            givenUp = giveUpIfCancelled(index);
+            return givenUp != null ? givenUp : attempts.failed(index, String.valueOf(e.getMessage()));
         } catch (UnappliableEntryException e) {
             attempts.forget(index);
             throw e;
@@ -349,7 +372,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     private static void warnIfSlow(List<CommittedEntry> batch, long nanos) {
         if (nanos > SLOW_NANOS) {
             log.warn(
-                    "entries {} to {} took {} ms to apply; everything waited for them",
+                    "entries {} to {} took {} ms to apply; later writes waited for them",
                     batch.get(0).index(),
                     batch.get(batch.size() - 1).index(),
                     TimeUnit.NANOSECONDS.toMillis(nanos));

@@ -5,6 +5,7 @@ import io.lightraft.node.membership.ClusterBootstrap;
 import io.lightraft.node.membership.PeerStreams;
 import io.lightraft.node.membership.RemovedNodes;
 import io.lightraft.node.poison.PoisonEntry;
+import io.lightraft.node.poison.RunawayEntry;
 import io.lightraft.node.snapshot.FollowerCatchUp;
 import io.lightraft.raft.api.Message;
 
@@ -17,7 +18,8 @@ public interface Effects
                 FollowerCatchUp.Effects,
                 RemovedNodes.Effects,
                 PeerStreams.Effects,
-                PoisonEntry.Effects {
+                PoisonEntry.Effects,
+                RunawayEntry.Effects {
 
     /** Writes to the log, in order. The responses are sent when the write is durable. */
     void store(Message.StorageAppend append);

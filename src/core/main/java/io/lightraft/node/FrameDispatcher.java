@@ -63,7 +63,7 @@ final class FrameDispatcher<R> {
             core.healing.requested(
                     from, wanted.leastIndex(), core.contacts.newestRules(from) >= PoisonEntry.KNOWN_SINCE);
         } else if (frame instanceof Frame.EntryFate fate) {
-            core.poison.received(from, fate);
+            core.runaway.received(from, fate);
         } else if (frame instanceof Frame.Presence presence) {
             core.bootstrap.received(from, presence);
         } else if (frame instanceof Frame.Join join) {

@@ -173,13 +173,13 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     }
 
     /**
-     * Gives up the entry at which this node is stuck, on all nodes and on behalf of the {@code missing} members.
+     * Gives up the entry that is running or stuck here, on all nodes and on behalf of the {@code missing} members.
      *
      * @return completes when this node has got past the entry; see {@link PoisonEntry#skipByOperator} for how it fails
      */
     public CompletableFuture<Void> skip(long index, List<NodeId> missing, Duration timeout) {
         List<Long> ids = missing.stream().map(NodeId::raftId).toList();
-        return loop.<Void>ask("skip", done -> core.poison.skipByOperator(index, ids, done))
+        return loop.<Void>ask("skip", done -> core.runaway.skipByOperator(index, ids, done))
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -24,6 +24,7 @@ import io.lightraft.node.membership.MembershipChanges;
 import io.lightraft.node.membership.PeerStreams;
 import io.lightraft.node.membership.RemovedNodes;
 import io.lightraft.node.poison.PoisonEntry;
+import io.lightraft.node.poison.RunawayEntry;
 import io.lightraft.node.proposal.AppliedEntry;
 import io.lightraft.node.proposal.CommandAppender;
 import io.lightraft.node.proposal.ProposalFlow;
@@ -83,6 +84,7 @@ public final class ReplicaCore<R> {
     final DivergenceDetector divergence;
     final NodeHealth health;
     final PoisonEntry poison;
+    final RunawayEntry runaway;
     final Healing healing;
     final SnapshotArrivals arrivals;
     final FollowerCatchUp catchUp;
@@ -147,6 +149,7 @@ public final class ReplicaCore<R> {
                 effects,
                 config.tickMillis(),
                 config.electionTimeoutTicks());
+        this.runaway = new RunawayEntry(raft, contacts, health, poison, effects, config.tickMillis());
         this.healing = new Healing(raft, quarantine::reason, this::wantedForPoisonEntry, effects, config.tickMillis());
         this.arrivals = new SnapshotArrivals(raft, healing::isReplacing);
         this.catchUp = new FollowerCatchUp(raft, config, effects);
@@ -346,7 +349,7 @@ public final class ReplicaCore<R> {
         divergence.stop(reason);
         membership.stop(reason);
         transfer.stop(reason);
-        poison.stop(reason);
+        runaway.stop(reason);
     }
 
     /** Returns how long ago this node last heard from a leader, or null if it never has. */
@@ -377,6 +380,7 @@ public final class ReplicaCore<R> {
         streams.tick();
         removed.tick();
         fileComparison.tick();
+        runaway.tick();
         poison.tick();
         raft.holdBack(health.mustNotLead()
                 || poison.leavesLeadingToOthers()

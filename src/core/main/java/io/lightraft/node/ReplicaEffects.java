@@ -1,6 +1,8 @@
 package io.lightraft.node;
 
 import io.lightraft.node.api.ReplicaConfig;
+import io.lightraft.node.api.state.ApplyActivity;
+import io.lightraft.node.api.state.WriteBlocker;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.transport.Transport;
 import io.lightraft.node.transport.frame.Frame;
@@ -74,6 +76,21 @@ final class ReplicaEffects implements Effects {
     @Override
     public void giveUp(long index, String reason, boolean ordered) {
         workers().apply().add(new ApplyWorker.GiveUp(index, reason, ordered));
+    }
+
+    @Override
+    public @Nullable ApplyActivity activity() {
+        return workers().apply().stateMachine.activity();
+    }
+
+    @Override
+    public @Nullable WriteBlocker writeBlocker() {
+        return workers().apply().stateMachine.writeBlocker();
+    }
+
+    @Override
+    public void cancel(long index, String reason, boolean ordered) {
+        workers().apply().cancel(new ApplyWorker.GiveUp(index, reason, ordered));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lightraft.node.health;
 
 import io.lightraft.node.api.ReplicaConfig;
+import io.lightraft.node.api.state.WriteBlocker;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.PeerStatus;
@@ -44,6 +45,8 @@ public final class NodeHealth {
 
     /** Describes the entry that can't be applied here; null if there is none. */
     private @Nullable String stuckReason;
+
+    private @Nullable WriteBlocker blocker;
 
     private long standstillTicks;
 
@@ -99,12 +102,25 @@ public final class NodeHealth {
         }
     }
 
+    /** Records what has been holding up writes for seconds; null if nothing has. A stuck leader hands over. */
+    public void setBlocker(@Nullable WriteBlocker newBlocker) {
+        boolean wasStuck = stuckCall() != null;
+        blocker = newBlocker;
+        if (wasStuck != (stuckCall() != null)) {
+            fullDisk.shortage(whatIsMissing());
+        }
+    }
+
+    private @Nullable String stuckCall() {
+        return blocker != null && blocker.stuck() ? blocker.description() : null;
+    }
+
     private @Nullable String whatIsMissing() {
-        return stuckReason != null ? stuckReason : diskShortage;
+        return stuckReason != null ? stuckReason : diskShortage != null ? diskShortage : stuckCall();
     }
 
     private boolean isBlocked() {
-        return waitsForDisk || stuckReason != null;
+        return waitsForDisk || stuckReason != null || stuckCall() != null;
     }
 
     /** Whether clients should use another node. */
@@ -176,6 +192,9 @@ public final class NodeHealth {
         if (shortage != null) {
             return shortage;
         }
-        return stalled ? "the disk has not answered for " + silentTicks * config.tickMillis() + " ms" : null;
+        if (stalled) {
+            return "the disk has not answered for " + silentTicks * config.tickMillis() + " ms";
+        }
+        return blocker == null ? null : blocker.description();
     }
 }

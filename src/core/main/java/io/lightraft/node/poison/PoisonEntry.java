@@ -245,14 +245,24 @@ public final class PoisonEntry {
             return;
         }
         log.warn("an operator gives up the entry at index {}; missing: {}", index, names(absent));
+        order(absent, done);
+    }
+
+    /** Gives up the entry at which this node is stuck, on an operator's order that has been checked. */
+    void order(Collection<Long> absent, CompletableFuture<Void> done) {
         ordered.add(done);
         acceptOperatorSkip(absent);
+    }
+
+    /** Returns the index of the last entry that all members gave up; 0 for none. */
+    long lastFailed() {
+        return lastFailed;
     }
 
     private @Nullable String objection(long index, Collection<Long> absent) {
         if (index != index()) {
             return stuckEntry == null
-                    ? "this node does not stand still at an entry."
+                    ? "this node does not stand still at an entry, nor is it applying that one."
                     : "this node stands at the entry at index " + index() + ", not " + index + ".";
         }
         Set<Long> unnamed = reports.unheardOf(raft.otherMembers());

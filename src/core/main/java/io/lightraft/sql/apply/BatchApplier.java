@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.node.api.state.ApplyActivity.Obstacle;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.StateMachine.DiskSpaceWaiter;
 import io.lightraft.sql.apply.EntryRunner.DecodedEntry;
@@ -30,6 +31,11 @@ import org.jspecify.annotations.Nullable;
 final class BatchApplier {
 
     private static final Set<String> DEFINITIONS = Set.of("CREATE", "ALTER", "DROP");
+
+    /** An entry that fills the disk is to blame for that if it has written this many times its own size. */
+    private static final int MAX_AMPLIFICATION = 16;
+
+    final RunningEntry running = new RunningEntry();
 
     private final OpenDatabase database;
     private final EntryRunner entries;
@@ -203,8 +209,7 @@ final class BatchApplier {
         begin(batch.get(0));
         try {
             for (DecodedEntry work : batch) {
-                applying = work.entry().index();
-                CommandExecutor.CommandOutcome outcome = entries.execute(work, next);
+                CommandExecutor.CommandOutcome outcome = execute(work, next);
                 boolean conflict = outcome != null && outcome.is(Replay.CONFLICT);
                 if (batch.size() > 1 && (conflict || changedPlanning(work))) {
                     database.writer().rollback();
@@ -244,6 +249,18 @@ final class BatchApplier {
         return done;
     }
 
+    private CommandExecutor.@Nullable CommandOutcome execute(DecodedEntry work, AppliedState from)
+            throws CommandExecutor.TransactionLost, SQLException {
+        applying = work.entry().index();
+        running.start(work, database.writer());
+        try {
+            return entries.execute(work, from);
+        } finally {
+            running.stopInterrupts();
+            running.checkNotCancelled();
+        }
+    }
+
     /** Whether a transaction has left the connection so that later entries would be planned differently. */
     private boolean changedPlanning(DecodedEntry work) {
         return work.command() instanceof Command.Transaction
@@ -253,6 +270,7 @@ final class BatchApplier {
     /** Replaces the whole database with a loaded one. Like {@link #transaction}, returns null if it was refused. */
     private @Nullable List<List<StatementResult>> load(DecodedEntry work, Command.Load load) throws SQLException {
         applying = work.entry().index();
+        running.start(work, null);
         List<StatementResult> done = List.of(StatementResult.NOTHING);
         AppliedState before = database.state();
         AppliedState next = entries.after(before, work, CommandExecutor.CommandOutcome.of(done, before));
@@ -282,7 +300,13 @@ final class BatchApplier {
                     if (waiter == null || !locked && !SqlErrors.isDiskFull(e)) {
                         throw e;
                     }
-                    waits = waiter.awaitDiskSpace(impediment(locked), !waits);
+                    String impediment = impediment(locked);
+                    long written = locked ? 0 : WriteAheadLog.discardRolledBack(database.writer());
+                    if (written > 0 && batch.size() > 1) {
+                        return null; // to find out which entry writes so much
+                    }
+                    running.blockedBy(isAmplified(batch.get(0), written) ? Obstacle.OWN_OUTPUT : Obstacle.DISK);
+                    waits = waiter.awaitDiskSpace(impediment, !waits);
                     if (!waits) { // the node is stopping
                         throw e;
                     }
@@ -293,6 +317,13 @@ final class BatchApplier {
                 waiter.diskSpaceFound(); // also if another failure ends the wait
             }
         }
+    }
+
+    private static boolean isAmplified(DecodedEntry work, long writtenBytes) {
+        long size = work.parts() == null
+                ? work.entry().command().remaining()
+                : (long) work.parts().parts() * Command.PART_BYTES;
+        return work.command() instanceof Command.Write && writtenBytes > MAX_AMPLIFICATION * size;
     }
 
     /** Rolls back the transaction, and returns a message that says what is blocking it. */

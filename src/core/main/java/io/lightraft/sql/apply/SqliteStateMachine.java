@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.node.api.state.ApplyActivity;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.FailedEntryException;
 import io.lightraft.node.api.state.RulesVersions;
@@ -8,6 +9,7 @@ import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.api.state.UnappliableEntryException;
+import io.lightraft.node.api.state.WriteBlocker;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
@@ -23,6 +25,7 @@ import io.lightraft.sql.table.InternalTables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +34,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /**
@@ -234,6 +238,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
             }
             throw failure;
         } finally {
+            applier.running.clear();
             gate.leave();
         }
     }
@@ -253,6 +258,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         } catch (SQLException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
             throw rollBackAfter(ApplyFailures.of(e, entry.index(), file()));
         } finally {
+            applier.running.clear();
             gate.leave();
         }
     }
@@ -272,6 +278,26 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
      */
     public Lock openingLock() {
         return database.openingLock();
+    }
+
+    /** Sets how long a write may run as an entry before this node proposes to give it up. There is no limit by default. */
+    public void limitEntries(Duration work) {
+        applier.running.limit(work);
+    }
+
+    @Override
+    public @Nullable ApplyActivity activity() {
+        return applier.running.activity();
+    }
+
+    @Override
+    public void cancel(long index) {
+        applier.running.cancel(index);
+    }
+
+    @Override
+    public @Nullable WriteBlocker writeBlocker() {
+        return gate.blocker();
     }
 
     /** Registers another user of the file. Anything else that opens the file must be registered first. */
@@ -335,6 +361,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
             database.writer().rollback();
             if (failure instanceof FailedEntryException) {
                 database.reopen();
+                WriteAheadLog.discardRolledBack(database.writer());
             }
             return failure;
         } catch (SQLException | RuntimeException e) {

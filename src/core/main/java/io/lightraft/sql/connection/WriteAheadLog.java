@@ -2,7 +2,11 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.SqlErrors;
 import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
@@ -13,6 +17,12 @@ import java.sql.SQLException;
 public final class WriteAheadLog {
 
     public static final long LONG_BYTES = 32L << 20;
+
+    /** Less than this is not worth giving back: the log needs that space again soon. */
+    private static final long MIN_DISCARDED_BYTES = 16L << 20;
+
+    private static final int HEADER_BYTES = 32;
+    private static final int FRAME_HEADER_BYTES = 24;
 
     private static final int BATCHES_PER_CHECK = 32;
     private static final int TIMEOUT_MILLIS = 50;
@@ -49,6 +59,50 @@ public final class WriteAheadLog {
             if (!SqlErrors.isDiskFull(e)) {
                 throw e;
             }
+        }
+    }
+
+    /**
+     * Frees the disk space that a large rolled back transaction took. SQLite would do so only after a complete
+     * checkpoint, which needs free space itself, and waits for readers. Call it outside of a transaction.
+     *
+     * @return how many bytes were freed; 0 if there were few, or the file is in use
+     */
+    public static long discardRolledBack(WriteConnection writer) throws SQLException {
+        File log = new File(writer.file() + "-wal");
+        if (log.length() < MIN_DISCARDED_BYTES) {
+            return 0;
+        }
+        try {
+            long version = writer.number("PRAGMA data_version");
+            long frames = committedFrames(writer);
+            long end = HEADER_BYTES + frames * (writer.number("PRAGMA page_size") + FRAME_HEADER_BYTES);
+            if (frames < 0 || log.length() - end < MIN_DISCARDED_BYTES) {
+                return 0;
+            }
+            writer.begin();
+            // With the write lock and no commit since the count, nothing after those frames can ever be read.
+            return writer.number("PRAGMA data_version") == version ? cut(log, end) : 0;
+        } catch (SQLException | IOException e) {
+            return 0; // this only saves space
+        } finally {
+            writer.rollback();
+        }
+    }
+
+    private static long committedFrames(WriteConnection writer) throws SQLException {
+        try (PreparedStatement count = writer.connection().prepareStatement("PRAGMA wal_checkpoint(NOOP)");
+                ResultSet row = count.executeQuery()) {
+            return row.next() && row.getInt(1) == 0 ? row.getLong(2) : -1;
+        }
+    }
+
+    /** SQLite keeps no locks on this file, so closing it releases none. */
+    private static long cut(File log, long end) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(log, "rw")) {
+            long freed = Math.max(0, file.length() - end);
+            file.setLength(file.length() - freed);
+            return freed;
         }
     }
 

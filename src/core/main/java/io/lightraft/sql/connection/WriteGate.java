@@ -1,9 +1,12 @@
 package io.lightraft.sql.connection;
 
+import io.lightraft.node.api.state.WriteBlocker;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lock for writing to the database file, so that nobody ever meets SQLite's own lock. It is granted in order of
@@ -16,6 +19,9 @@ public final class WriteGate {
     private final AtomicInteger generation = new AtomicInteger();
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile boolean applierWaits;
+    private volatile boolean applierHolds;
+    private final AtomicLong turns = new AtomicLong();
+    private volatile @Nullable WriteBlocker blocker;
     private volatile Runnable onWanted = () -> {};
 
     /** Returns a number that changes when connections opened earlier should no longer be used. */
@@ -38,6 +44,7 @@ public final class WriteGate {
         permit.acquireUninterruptibly();
         waiting.decrementAndGet();
         applierWaits = false;
+        applierHolds = true;
     }
 
     /** Takes the lock for transactions. Returns false if it was not released in time. */
@@ -77,6 +84,27 @@ public final class WriteGate {
 
     /** Releases the lock. Its holder must call this exactly once. */
     public void leave() {
+        applierHolds = false;
+        nextTurn();
         permit.release();
+    }
+
+    /** Records that the holder has finished one piece of work, although it keeps the lock. */
+    public void nextTurn() {
+        turns.incrementAndGet();
+    }
+
+    /** Returns a number that stays the same while a transaction holds the lock for one piece of work; else -1. */
+    public long transactionTurn() {
+        return permit.availablePermits() > 0 || applierHolds ? -1 : turns.get();
+    }
+
+    /** Returns the transaction that has been keeping others out for seconds, if any. */
+    public @Nullable WriteBlocker blocker() {
+        return blocker;
+    }
+
+    public void setBlocker(@Nullable WriteBlocker newBlocker) {
+        blocker = newBlocker;
     }
 }

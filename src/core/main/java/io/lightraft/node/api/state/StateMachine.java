@@ -3,6 +3,7 @@ package io.lightraft.node.api.state;
 import io.lightraft.node.api.Member;
 import io.lightraft.raft.api.ConfState;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that committed entries are applied to. Owned by the apply worker: all methods are called on its thread, unless
@@ -39,6 +40,22 @@ public interface StateMachine<R> {
      * applies the entries again. Called on any thread, repeatedly, until that call has failed.
      */
     default void interrupt() {}
+
+    /** Returns the entry that {@link #apply} is working on, or null if there is none. Thread-safe, and never blocks. */
+    default @Nullable ApplyActivity activity() {
+        return null;
+    }
+
+    /**
+     * Makes the running {@link #apply} fail before it commits the entry, if it is working on that one. Called on any
+     * thread, repeatedly, until that call has ended.
+     */
+    default void cancel(long index) {}
+
+    /** Returns what holds up writes apart from entries, or null if nothing does. Thread-safe, and never blocks. */
+    default @Nullable WriteBlocker writeBlocker() {
+        return null;
+    }
 
     /** Whether an operator has told this node to apply the entry without its command. */
     default boolean skips(long index) {
