@@ -5,6 +5,7 @@ import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.MemberRequest;
+import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.Replicator;
@@ -244,6 +245,11 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     @Override
     public CompletableFuture<Long> readIndex(Duration timeout) {
         return loop.ask("readIndex", future -> core.readIndex(future, core.deadline(timeout)));
+    }
+
+    @Override
+    public CompletableFuture<ReadPoint> readPoint(Duration timeout) {
+        return loop.ask("readPoint", future -> core.readPoint(future, core.deadline(timeout)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.Member;
+import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
@@ -204,6 +205,12 @@ public final class ReplicaCore<R> {
     void readIndex(CompletableFuture<Long> future, LoopDeadline deadline) {
         if (!refuses(future)) {
             reads.await(future, deadline);
+        }
+    }
+
+    void readPoint(CompletableFuture<ReadPoint> future, LoopDeadline deadline) {
+        if (!refuses(future)) {
+            reads.awaitPoint(future, deadline);
         }
     }
 
@@ -448,6 +455,7 @@ public final class ReplicaCore<R> {
                 health.handedOut(append);
                 effects.store(append);
             } else if (message instanceof Message.StorageApply apply) {
+                reads.handedOut(apply.entries());
                 effects.apply(apply);
             } else if (message instanceof Message.InstallSnapshot install) {
                 catchUp.send(install);

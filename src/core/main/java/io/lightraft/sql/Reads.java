@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.NodeRole;
+import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.Replicator;
@@ -34,6 +35,7 @@ final class Reads {
     private final ReaderPool readers;
     private final ClusterCommands commands;
     private final Duration work;
+    private final PendingWrites pending;
 
     /**
      * @param work how long a statement may run if its client sets no limit
@@ -43,6 +45,7 @@ final class Reads {
         this.readers = readers;
         this.commands = commands;
         this.work = work;
+        pending = new PendingWrites(readers);
     }
 
     RequestContext call(Session session, ReadOptions options) {
@@ -66,7 +69,7 @@ final class Reads {
 
     /** Runs statements that only read, all in one snapshot. */
     void read(RequestContext call, Step step, AnswerCounter answers) throws IOException {
-        await(call.options(), call.deadline());
+        awaitLevel(call, step);
         int begin = answers.next();
         readers.read(call, reader -> {
             int next = 0;
@@ -113,7 +116,9 @@ final class Reads {
         }
     }
 
-    private void await(ReadOptions options, Deadline deadline) {
+    private void awaitLevel(RequestContext call, Step step) throws IOException {
+        ReadOptions options = call.options();
+        Deadline deadline = call.deadline();
         ReadLevel level = options.level();
         if (level == ReadLevel.STRONG) {
             commands.propose(Command.Write.EMPTY, deadline);
@@ -134,7 +139,10 @@ final class Reads {
                 return;
             }
         }
-        await(replicator.readIndex(deadline.remaining()), deadline);
+        ReadPoint point = await(replicator.readPoint(deadline.remaining()), deadline);
+        if (pending.mayAffect(call, point, step.statements())) {
+            await(replicator.awaitApplied(point.index(), deadline.remaining()), deadline);
+        }
     }
 
     private void checkFreshness(@Nullable Duration freshness) {

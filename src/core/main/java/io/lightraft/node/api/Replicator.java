@@ -38,6 +38,11 @@ public interface Replicator<R> {
      */
     CompletableFuture<Long> readIndex(Duration timeout);
 
+    /** Like {@link #readIndex}, but doesn't wait for entries that are slow to apply. It returns those instead. */
+    default CompletableFuture<ReadPoint> readPoint(Duration timeout) {
+        return readIndex(timeout).thenApply(ReadPoint::applied);
+    }
+
     /**
      * Waits for the write lock, and then until all earlier entries are applied here. Works on the leader only.
      *

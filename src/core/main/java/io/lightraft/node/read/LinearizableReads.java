@@ -1,13 +1,18 @@
 package io.lightraft.node.read;
 
 import io.lightraft.node.api.LoopDeadline;
+import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.raft.api.Entry;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.UUID;
@@ -37,6 +42,11 @@ public final class LinearizableReads {
 
     private final List<Waiter> waiting = new ArrayList<>();
     private final PriorityQueue<Waiter> untilApplied = new PriorityQueue<>(Comparator.comparingLong(w -> w.index));
+    private final ApplyBacklog backlog = new ApplyBacklog();
+
+    /** The waiters that accept pending entries, in the order of their indexes. They are in {@link #untilApplied} too. */
+    private final Deque<Waiter> impatient = new ArrayDeque<>();
+
     private @Nullable Round round;
     private long questionCount;
     private int ticks;
@@ -46,6 +56,10 @@ public final class LinearizableReads {
         final CompletableFuture<Long> future;
         final LoopDeadline deadline;
         long index;
+
+        /** Completed before {@link #future} if applying is slow; null if the reader always waits. */
+        @Nullable
+        CompletableFuture<ReadPoint> early;
 
         Waiter(CompletableFuture<Long> future, LoopDeadline deadline) {
             this.future = future;
@@ -86,6 +100,43 @@ public final class LinearizableReads {
         waiting.add(new Waiter(future, deadline));
     }
 
+    /** Like {@link #await}, but completes with the pending entries while those are slow to apply. */
+    public void awaitPoint(CompletableFuture<ReadPoint> point, LoopDeadline deadline) {
+        Waiter waiter = new Waiter(new CompletableFuture<>(), deadline);
+        waiter.early = point;
+        waiter.future.whenComplete((index, failure) -> {
+            if (failure == null) {
+                point.complete(ReadPoint.applied(index));
+            } else {
+                point.completeExceptionally(failure);
+            }
+        });
+        waiting.add(waiter);
+    }
+
+    /** Records the committed entries that were passed to the apply worker. */
+    public void handedOut(List<Entry> entries) {
+        backlog.add(entries);
+        releaseImpatient();
+    }
+
+    private void releaseImpatient() {
+        ReadPoint point = null;
+        for (Waiter waiter = impatient.peek(); waiter != null; waiter = impatient.peek()) {
+            if (!waiter.future.isDone()) {
+                if (point == null || point.index() != waiter.index) {
+                    point = backlog.isStalledAfter(appliedIndex) ? backlog.upTo(waiter.index) : null;
+                }
+                if (point == null) {
+                    return;
+                }
+                Objects.requireNonNull(waiter.early).complete(point);
+                untilApplied.remove(waiter);
+            }
+            impatient.remove();
+        }
+    }
+
     /** Completes the future once the entry at an index is applied. */
     public void awaitApplied(long index, CompletableFuture<Long> future, LoopDeadline deadline) {
         Waiter waiter = new Waiter(future, deadline);
@@ -114,13 +165,18 @@ public final class LinearizableReads {
         for (Waiter waiter : round.readers) {
             waiter.index = index;
             untilApplied.add(waiter);
+            if (waiter.early != null) {
+                impatient.add(waiter);
+            }
         }
         round = null;
         applied(appliedIndex);
+        releaseImpatient();
     }
 
     public void applied(long index) {
         appliedIndex = Math.max(appliedIndex, index);
+        backlog.applied(appliedIndex);
         while (!untilApplied.isEmpty() && untilApplied.peek().index <= appliedIndex) {
             untilApplied.poll().future.complete(appliedIndex);
         }
@@ -135,6 +191,8 @@ public final class LinearizableReads {
     }
 
     public void tick() {
+        backlog.tick();
+        releaseImpatient();
         if (round != null && ticks++ >= round.retryAfterTicks) {
             ask(round);
         }

@@ -151,7 +151,8 @@ final class EntryRunner {
                 || !CommandParts.areComplete(database.writer(), whole)) {
             return work;
         }
-        Command command = CommandCodec.decode(CommandParts.read(database.writer(), whole));
+        Command command =
+                CommandCodec.decode(CommandParts.read(database.writer().jdbc(), whole));
         return new DecodedEntry(work.entry(), command, whole);
     }
 

@@ -275,6 +275,11 @@ public final class CommandCodec {
         return bytes.length > offset + 1 && bytes[offset] == FORMAT_3 && bytes[offset + 1] == LOAD;
     }
 
+    /** Whether a command that begins with these bytes is a transaction. */
+    public static boolean isTransaction(byte[] start) {
+        return start.length > 1 && start[0] >= FORMAT_2 && start[1] == TRANSACTION;
+    }
+
     private static InputStream file(Supplier<InputStream> command) {
         InputStream in = command.get();
         return ValueCodec.reading(() -> {

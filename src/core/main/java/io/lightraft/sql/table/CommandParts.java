@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Stores the parts of commands that are too long for one entry, until the command is run. A command's parts are dropped
@@ -104,16 +105,15 @@ public final class CommandParts {
     /**
      * Supplies a stream of a command's parts in order, each time from the start. Only one part is in memory at once.
      */
-    public static Supplier<InputStream> read(WriteConnection writer, Command.Assembled whole) {
+    public static Supplier<InputStream> read(JdbcTemplate jdbc, Command.Assembled whole) {
         return () -> new SequenceInputStream(Collections.enumeration(new AbstractList<InputStream>() {
             @Override
             public InputStream get(int number) {
-                return new ByteArrayInputStream(writer.jdbc()
-                        .queryForObject(
-                                "SELECT bytes FROM _lightraft_parts WHERE command = ? AND number = ?",
-                                byte[].class,
-                                whole.command().toString(),
-                                number));
+                return new ByteArrayInputStream(jdbc.queryForObject(
+                        "SELECT bytes FROM _lightraft_parts WHERE command = ? AND number = ?",
+                        byte[].class,
+                        whole.command().toString(),
+                        number));
             }
 
             @Override
