@@ -225,7 +225,7 @@ final class SessionTransactions {
         Session session = call.session();
         Mode mode = step.mode();
         IdempotencyKey key = step.key();
-        List<Statement> statements = new ArrayList<>(List.of(Statement.of("BEGIN IMMEDIATE")));
+        List<Statement> statements = new ArrayList<>(List.of(TransactionClient.BEGIN_WHOLE));
         TableDrops.OutgoingStatements outgoing = key == null
                 ? drops.toTransaction(session, step.statements())
                 : drops.toKeptTransaction(session, step.statements());
@@ -242,6 +242,10 @@ final class SessionTransactions {
                 throw new ReplicaException.Busy("nothing was done: " + reply.message() + ". Try again.");
             }
             if (results.get(0) instanceof Failed failed) {
+                if (failed.code() == SqlErrors.TIMED_OUT) {
+                    return Collections.nCopies(
+                            mode == Mode.ATOMIC ? 1 : step.statements().size(), failed);
+                }
                 throw new ReplicaException.Busy(failed.message());
             }
             results = outgoing.answers(results.subList(1, results.size()));

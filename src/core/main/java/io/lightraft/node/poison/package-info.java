@@ -12,7 +12,7 @@
  * </pre>
  *
  * <p>Begin with {@link io.lightraft.node.poison.PoisonEntry}, owned by the raft loop; {@code EntryAttempts} belongs to the
- * apply worker.
+ * apply worker. {@code RunawayEntry} stops an entry that neither ends nor fails, so that it can be given up in the same way.
  *
  * <ul>
  * <li><b>To give an entry up is a promise</b>: this node has not applied it, and never will, except by getting a copy

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  *
  * <pre>
  *   GET    /admin/skip          lists the skipped entries, with the statements that are refused since then
- *   POST   /admin/skip          {"index":17,"missing":[2]}: skips entry 17, though node 2 can't say if it applied it
+ *   POST   /admin/skip          {"index":17,"missing":[2]}: cancels or skips entry 17, though node 2 can't say if it applied it
  *   DELETE /admin/skip/{index}  allows that entry's statements again
  * </pre>
  */

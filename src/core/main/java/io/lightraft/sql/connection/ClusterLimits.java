@@ -10,7 +10,7 @@ import java.util.Map;
  * The limits and settings that affect results, and so must be equal on all nodes. They are stored in the database
  * itself, set when it is created, and changed by a log entry.
  *
- * @param steps how many instructions of SQLite's virtual machine one entry may take; a heavier write is run as a
+ * @param steps how many instructions of SQLite's virtual machine one entry may take at most; a heavier write is run as a
  *     transaction
  * @param maxReturnedBytes the maximum size of all rows that one entry returns
  * @param maxStatementBytes the maximum length of one statement's text

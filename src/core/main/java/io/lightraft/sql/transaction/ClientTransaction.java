@@ -7,7 +7,9 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.TransactionFates.CommitFate;
 import io.lightraft.sql.transaction.TransactionReply.Status;
 import io.lightraft.sql.transaction.TransactionRequest.Kind;
@@ -40,6 +42,10 @@ public final class ClientTransaction {
     private static final long INTERRUPTED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final String NO_ANSWER = "the leader did not answer";
+
+    private static final StatementResult STUCK = new StatementResult.Failed(
+            SqlErrors.TIMED_OUT,
+            "execute timeout: nothing was done, as the leader is stuck in a statement that it can't interrupt");
 
     private final TransactionEnvironment environment;
     private final SessionValues session;
@@ -255,6 +261,19 @@ public final class ClientTransaction {
         return new TransactionRequest(name, 0, Kind.CLOSE, Command.Write.EMPTY, CLOSE_TIMEOUT, Duration.ZERO);
     }
 
+    /** Whether a node that has long left the first request unanswered answers others. Ends the transaction there. */
+    private boolean isStuckAt(NodeId where, long sentNanos, Duration patience) {
+        if (environment.time().nanoTime() - sentNanos < patience.toNanos()) {
+            return false;
+        }
+        try {
+            environment.ask(where, closing(), CLOSE_TIMEOUT, () -> null);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Sends statements to the leader. Before the first answer any leader will do, afterwards only the same one. */
     private TransactionReply run(Command.Write command, Locking locking, Deadline end, Duration work) {
         TransactionRequest.Options options =
@@ -263,6 +282,7 @@ public final class ClientTransaction {
             NodeId leader = sequence == 0 ? environment.leader() : host;
             if (leader != null) {
                 host = leader;
+                long sentNanos = environment.time().nanoTime();
                 try {
                     Duration timeout = Duration.ofNanos(remaining(end));
                     TransactionReply reply = environment.ask(
@@ -276,7 +296,11 @@ public final class ClientTransaction {
                         return reply;
                     }
                 } catch (IOException e) {
-                    if (sequence == 0) {
+                    if (sequence == 0
+                            && isStuckAt(leader, sentNanos, remaining(end) == 0 ? work : BlockerWatch.MAX_TIME)) {
+                        sequence++; // it is not sent to the next leader, which would get stuck too
+                        return new TransactionReply(Status.ENDED, "", List.of(STUCK), 0);
+                    } else if (sequence == 0) {
                         close(); // it may have begun there, and would hold others up
                     }
                     boolean changed = !leader.equals(environment.leader());

@@ -314,6 +314,13 @@ final class ServedTransaction {
                 && (lock.isContended() || leader.writer().hasWaiting());
     }
 
+    /** How long the current request has run since it last waited for others; 0 if none is running. */
+    long workedMillis(long nowNanos) {
+        return isWorking() && !runner.isWaiting()
+                ? Math.min(nowNanos - usedNanos, nowNanos - runner.waitEndNanos()) / 1_000_000
+                : 0;
+    }
+
     boolean isAnswering() {
         return running != null;
     }

@@ -154,6 +154,7 @@ final class SharedWriter implements AutoCloseable {
     private boolean resume(Transcript transcript, Work work)
             throws SQLException, TransactionLost, TransactionEndedException {
         boolean isOpen = false;
+        gate.nextTurn();
         try {
             TransactionConnection shared = connection;
             if (shared == null || resumed != transcript) {
@@ -182,6 +183,7 @@ final class SharedWriter implements AutoCloseable {
      */
     void runFirst(Runnable task) {
         queue.addFirst(() -> {
+            gate.nextTurn();
             park();
             task.run();
         });

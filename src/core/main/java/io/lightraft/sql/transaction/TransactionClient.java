@@ -10,6 +10,7 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.transaction.TransactionReply.Status;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * will come. Thread-safe.
  */
 public final class TransactionClient implements TransactionEnvironment {
+
+    /** The first statement of a write that runs as one transaction. */
+    public static final Statement BEGIN_WHOLE = Statement.of("BEGIN IMMEDIATE /* whole */");
 
     private static final long POLL_MILLIS = 100;
     /**
@@ -110,12 +115,13 @@ public final class TransactionClient implements TransactionEnvironment {
     public TransactionReply ask(
             NodeId host, TransactionRequest request, Duration timeout, Supplier<@Nullable TransactionReply> otherwise)
             throws IOException {
-        if (host.equals(nodeId)) {
+        if (host.equals(nodeId) && !isWhole(request)) {
             return here.handle(nodeId, request);
         }
         Deadline deadline = Deadline.in(timeout);
         Deadline withoutLeader = Deadline.in(request.timeout()); // the limit while no leader is known
-        FutureTask<TransactionReply> answer = send(host, request, timeout);
+        FutureTask<TransactionReply> answer =
+                host.equals(nodeId) ? start(() -> here.handle(nodeId, request)) : send(host, request, timeout);
         while (true) {
             try {
                 return answer.get(Math.min(POLL_MILLIS, deadline.remaining().toMillis() + 1), TimeUnit.MILLISECONDS);
@@ -126,7 +132,8 @@ public final class TransactionClient implements TransactionEnvironment {
                 }
                 NodeId leader = leader();
                 boolean gone = leader == null ? withoutLeader.hasPassed() : !leader.equals(host);
-                if (gone || deadline.hasPassed()) {
+                // A former leader still answers CLOSE.
+                if (gone && request.kind() != TransactionRequest.Kind.CLOSE || deadline.hasPassed()) {
                     throw new IOException("node " + host + " did not answer", e);
                 }
             } catch (ExecutionException e) {
@@ -136,6 +143,12 @@ public final class TransactionClient implements TransactionEnvironment {
                 throw new ReplicaException.Stopped("this node is shutting down.");
             }
         }
+    }
+
+    /** Whether a request is a heavy write. It gets its own thread, so that its caller can give up if it hangs. */
+    private static boolean isWhole(TransactionRequest request) {
+        List<Statement> statements = request.command().statements();
+        return !statements.isEmpty() && statements.get(0).equals(BEGIN_WHOLE);
     }
 
     @Override
@@ -217,7 +230,11 @@ public final class TransactionClient implements TransactionEnvironment {
 
     private FutureTask<TransactionReply> send(NodeId host, TransactionRequest request, Duration longest) {
         byte[] question = codec.encode(request); // an encoding error is the caller's fault, not the host's
-        FutureTask<TransactionReply> answer = new FutureTask<>(() -> codec.reply(peers.call(host, question, longest)));
+        return start(() -> codec.reply(peers.call(host, question, longest)));
+    }
+
+    private FutureTask<TransactionReply> start(Callable<TransactionReply> call) {
+        FutureTask<TransactionReply> answer = new FutureTask<>(call);
         try {
             threads.execute(answer);
         } catch (RejectedExecutionException e) {

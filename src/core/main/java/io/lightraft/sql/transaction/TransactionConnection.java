@@ -12,6 +12,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.QueryCosts;
 import io.lightraft.sql.connection.QueryMemory;
+import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.rowid.RowidInserts;
@@ -22,6 +23,7 @@ import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ final class TransactionConnection {
 
     /** A statement that takes SQLite's write lock and changes nothing. */
     private static final String UPGRADE = "UPDATE main._lightraft_state SET id = id WHERE 0";
+
+    /** A shorter transaction can't have written enough to matter for the disk. */
+    private static final long LARGE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The generation of the {@link WriteGate} in which it was opened. */
     final int generation;
@@ -46,6 +51,10 @@ final class TransactionConnection {
     private @Nullable RowidInserts inserts;
     private @Nullable ObjLongConsumer<String> onRowWritten;
     private boolean beganAsWriter;
+
+    /** Since when the open transaction may write; 0 if it only reads. */
+    private long writesSinceNanos;
+
     private volatile boolean broken;
 
     TransactionConnection(SqliteStateMachine machine) throws SQLException {
@@ -82,6 +91,7 @@ final class TransactionConnection {
         writer.settings().use(settings(session));
         writer.execute(writes ? "BEGIN IMMEDIATE" : "BEGIN");
         beganAsWriter = writes;
+        writesSinceNanos = writes ? System.nanoTime() : 0;
     }
 
     boolean beganAsWriter() {
@@ -108,6 +118,7 @@ final class TransactionConnection {
         }
         try {
             writer.execute(UPGRADE);
+            writesSinceNanos = System.nanoTime();
             return true;
         } catch (SQLException e) {
             if (SqlErrors.isPrimary(e, SqlErrors.BUSY)) {
@@ -204,6 +215,10 @@ final class TransactionConnection {
         onRowWritten = null;
         try {
             writer.rollback();
+            if (writesSinceNanos != 0 && System.nanoTime() - writesSinceNanos > LARGE_NANOS) {
+                WriteAheadLog.discardRolledBack(writer);
+            }
+            writesSinceNanos = 0;
         } catch (SQLException e) {
             broken = true;
         }

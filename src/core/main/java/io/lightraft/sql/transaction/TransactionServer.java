@@ -81,6 +81,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final TransactionConnections connections;
     private final LeaderServices services;
     private final TransactionTime time;
+    private final BlockerWatch blockers;
     private final ScheduledThreadPoolExecutor clock;
     /** The threads that append long transactions to the log, and run statements that may get stuck. */
     private final ExecutorService appenders;
@@ -114,6 +115,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         this.replicator = replicator;
         this.machine = machine;
         this.limits = limits;
+        blockers = new BlockerWatch(machine.writeGate(), POLL_MILLIS);
         machine.addUser(this);
         clock = new ScheduledThreadPoolExecutor(1, task -> thread(task, "transactions-"));
         appenders = Executors.newCachedThreadPool(task -> thread(task, "long-commit-"));
@@ -265,7 +267,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     }
 
     /** A hash of the name, which is the key of the COMMIT and so must stay hidden from other users. */
-    private static UUID shownId(UUID name) {
+    static UUID shownId(UUID name) {
         return UUID.nameUUIDFromBytes(name.toString().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -331,6 +333,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         }
         queries.limitMemory(open.values(), machine.limits());
         connections.shrink();
+        blockers.check(open, now);
     }
 
     /** A forgotten transaction is never appended; its session's node relies on that. */

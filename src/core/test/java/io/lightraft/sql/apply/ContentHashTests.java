@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.SqliteConnections;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,11 +42,11 @@ class ContentHashTests {
     }
 
     private SqliteStateMachine open(String name) {
-        return SqliteStateMachine.open(file(name), ClusterLimits.DEFAULT);
+        return SqliteStateMachine.open(file(name), Log.ROOMY);
     }
 
     private String hash(String name) throws Exception {
-        try (SQLiteConnection connection = SqliteConnections.openReader(file(name), ClusterLimits.DEFAULT)) {
+        try (SQLiteConnection connection = SqliteConnections.openReader(file(name), Log.ROOMY)) {
             return ContentHash.of(connection);
         }
     }

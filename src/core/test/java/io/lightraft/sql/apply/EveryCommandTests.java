@@ -10,7 +10,6 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.ClusterLimits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -91,8 +90,7 @@ class EveryCommandTests {
                 .extracting(each -> (Object) each.command().getClass())
                 .containsExactlyInAnyOrder((Object[]) Command.class.getPermittedSubclasses());
 
-        try (SqliteStateMachine machine =
-                SqliteStateMachine.open(directory.resolve("node.sqlite"), ClusterLimits.DEFAULT)) {
+        try (SqliteStateMachine machine = SqliteStateMachine.open(directory.resolve("node.sqlite"), Log.ROOMY)) {
             Log log = new Log(0);
             for (AppliedCommand each : commands) {
                 byte[] bytes = encode(each.command());

@@ -13,6 +13,7 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.table.RunningHash;
 import java.nio.ByteBuffer;
@@ -28,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds committed entries for tests, numbered consecutively after a given index. */
 public final class Log {
+
+    /** Limits under which one short statement may fill a table, without running on a leader first. */
+    public static final ClusterLimits ROOMY = new ClusterLimits(
+            1_000_000_000, 32 << 20, 32 << 20, 32 << 20, ClusterLimits.DEFAULT.keyLifetimeMillis(), false);
 
     private static final UUID INCARNATION = new UUID(1, 2);
 

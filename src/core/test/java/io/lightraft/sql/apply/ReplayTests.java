@@ -10,7 +10,6 @@ import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.table.RunningHash;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -29,7 +28,7 @@ class ReplayTests {
     Path directory;
 
     private SqliteStateMachine open() {
-        return SqliteStateMachine.open(directory.resolve("a.sqlite"), ClusterLimits.DEFAULT.withForeignKeys(true));
+        return SqliteStateMachine.open(directory.resolve("a.sqlite"), Log.ROOMY.withForeignKeys(true));
     }
 
     private static CommittedEntry recorded(SqliteStateMachine machine, long base, long digest, String... sql) {

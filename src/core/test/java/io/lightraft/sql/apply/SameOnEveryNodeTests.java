@@ -11,7 +11,6 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Changed;
 import io.lightraft.sql.command.StatementResult.Failed;
-import io.lightraft.sql.connection.ClusterLimits;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -262,7 +261,7 @@ class SameOnEveryNodeTests {
     @ParameterizedTest
     @ValueSource(strings = {"INSERT INTO t VALUES(#)", "INSERT OR IGNORE INTO t VALUES(#), (NULL)"})
     void theLargestRowidEndsItsTransaction(String insert) throws Exception {
-        try (SqliteStateMachine node = SqliteStateMachine.open(directory.resolve("leader"), ClusterLimits.DEFAULT)) {
+        try (SqliteStateMachine node = SqliteStateMachine.open(directory.resolve("leader"), Log.ROOMY)) {
             Log.run(node, "CREATE TABLE t(id INTEGER PRIMARY KEY CHECK(id % 1000 = 807))");
             assertThat(Log.recorded(node, Log.command(false, insert.replace("#", "807")), new Random(1)))
                     .isInstanceOf(Command.Transaction.class);

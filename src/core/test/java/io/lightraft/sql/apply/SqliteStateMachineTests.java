@@ -69,7 +69,7 @@ class SqliteStateMachineTests {
     @BeforeEach
     void open() {
         file = directory.resolve("data/lightraft-0.sqlite");
-        machine = SqliteStateMachine.open(file, ClusterLimits.DEFAULT);
+        machine = SqliteStateMachine.open(file, Log.ROOMY);
     }
 
     @AfterEach
@@ -524,7 +524,7 @@ class SqliteStateMachineTests {
         assertThat(run("INSERT INTO t SELECT zeroblob(2000000)").get(0))
                 .isEqualTo(new Failed(18, "string or blob too big (valueBytes)"));
         machine.close();
-        machine = SqliteStateMachine.open(file, ClusterLimits.DEFAULT);
+        machine = SqliteStateMachine.open(file, Log.ROOMY);
         assertThat(machine.limits()).as("the cluster's, not the seed").isEqualTo(SMALL);
     }
 
@@ -694,7 +694,7 @@ class SqliteStateMachineTests {
         byte[] bytes = Files.readAllBytes(file);
         Arrays.fill(bytes, bytes.length - 4 * 4096, bytes.length, (byte) 0x55);
         Files.write(file, bytes);
-        machine = SqliteStateMachine.open(file, ClusterLimits.DEFAULT);
+        machine = SqliteStateMachine.open(file, Log.ROOMY);
         assertThatThrownBy(() -> run("UPDATE t SET a = 1")).isInstanceOf(NodeFault.class);
     }
 

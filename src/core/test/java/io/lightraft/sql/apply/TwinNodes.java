@@ -7,7 +7,6 @@ import io.lightraft.common.NodeId;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.SqliteConnections;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -41,7 +40,7 @@ final class TwinNodes implements AutoCloseable {
     }
 
     private SqliteStateMachine open(String name) {
-        return SqliteStateMachine.open(directory.resolve(name), ClusterLimits.DEFAULT);
+        return SqliteStateMachine.open(directory.resolve(name), Log.ROOMY);
     }
 
     /** Applies statements as one entry, and compares the nodes. */

@@ -1,0 +1,55 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.node.api.state.WriteBlocker;
+import io.lightraft.sql.connection.WriteGate;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Finds the statement that keeps all other writes waiting, for the node's health. Time is counted in checks, so that a
+ * pause of the process doesn't count. Used by one thread at a time.
+ */
+final class BlockerWatch {
+    /** Longer than any work without the write lock may take, and than an interrupted statement needs to end. */
+    static final Duration MAX_TIME = Duration.ofSeconds(3);
+
+    private static final WriteBlocker STUCK = new WriteBlocker(
+            "a statement of a transaction can't be interrupted, and holds this node's database until it ends. This node"
+                    + " hands over its leadership; restart it if you don't want to wait",
+            true);
+
+    private final WriteGate gate;
+    private final long intervalMillis;
+    private long turn = -1;
+    private long heldMillis;
+
+    BlockerWatch(WriteGate gate, long intervalMillis) {
+        this.gate = gate;
+        this.intervalMillis = intervalMillis;
+    }
+
+    /** @param open the transactions by their names */
+    void check(Map<UUID, ServedTransaction> open, long nowNanos) {
+        for (Map.Entry<UUID, ServedTransaction> entry : open.entrySet()) {
+            if (entry.getValue().holdsLock()) {
+                heldMillis = 0;
+                long millis = entry.getValue().workedMillis(nowNanos);
+                gate.setBlocker(millis < MAX_TIME.toMillis() ? null : slow(entry.getKey(), millis));
+                return;
+            }
+        }
+        long now = gate.transactionTurn();
+        heldMillis = now >= 0 && now == turn ? heldMillis + intervalMillis : 0;
+        turn = now;
+        gate.setBlocker(heldMillis > MAX_TIME.toMillis() ? STUCK : null);
+    }
+
+    private static WriteBlocker slow(UUID name, long millis) {
+        return new WriteBlocker(
+                "a statement has been running with the write lock for " + millis / 1000
+                        + " s, and other writes wait. To cancel it: DELETE /admin/transactions/"
+                        + TransactionServer.shownId(name),
+                false);
+    }
+}
