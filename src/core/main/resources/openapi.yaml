@@ -478,7 +478,7 @@ paths:
     post:
       tags: [Cluster]
       operationId: skip
-      summary: Leaves out the entry at which this node stands still, though not all members can say that they have not applied it.
+      summary: Cancels the entry that this node is applying or is stuck at, and records it as a failed write on all nodes.
       description: What the missing members alone have acknowledged is lost. The node's impediment tells when this is needed, and the body.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"

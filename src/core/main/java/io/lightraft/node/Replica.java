@@ -249,7 +249,11 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     @Override
     public CompletableFuture<ReadPoint> readPoint(Duration timeout) {
-        return loop.ask("readPoint", future -> core.readPoint(future, core.deadline(timeout)));
+        return loop.ask("readPoint", future -> {
+            if (!core.refuses(future)) {
+                core.reads.awaitPoint(future, core.deadline(timeout));
+            }
+        });
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.Member;
-import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
@@ -38,8 +37,6 @@ import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.RaftListener;
-import io.lightraft.raft.api.ReadState;
-import io.lightraft.raft.api.Ready;
 import io.lightraft.raft.api.Role;
 import io.lightraft.raft.confchange.ConfChange;
 import io.lightraft.raft.log.LogStorage;
@@ -93,6 +90,7 @@ public final class ReplicaCore<R> {
     final ClockSkewDetector clocks;
     private final RulesUpgrade<R> upgrade;
     final LeaderFailover failover;
+    private final ReadyDispatcher output;
     private final LongSupplier wallClockMillis;
     final FrameDispatcher<R> frames = new FrameDispatcher<>(this);
 
@@ -172,6 +170,7 @@ public final class ReplicaCore<R> {
         this.readiness = new Readiness(
                 (long) config.electionTimeoutTicks() * config.tickMillis(),
                 proof -> reads.await(proof, LoopDeadline.NEVER));
+        this.output = new ReadyDispatcher(reads, health, catchUp, effects);
         this.clocks = new ClockSkewDetector(wallClockMillis, contacts, effects);
         this.failover = new LeaderFailover(raft, contacts, config.heartbeatTicks());
         int addressTicks = ADDRESS_ELECTION_TIMEOUTS * config.electionTimeoutTicks();
@@ -208,14 +207,8 @@ public final class ReplicaCore<R> {
         }
     }
 
-    void readPoint(CompletableFuture<ReadPoint> future, LoopDeadline deadline) {
-        if (!refuses(future)) {
-            reads.awaitPoint(future, deadline);
-        }
-    }
-
     /** Fails the future and returns true if this node was removed, because it would never get an answer. */
-    private boolean refuses(CompletableFuture<?> future) {
+    boolean refuses(CompletableFuture<?> future) {
         return removed.wasRemovedAtLastTick()
                 && future.completeExceptionally(new ReplicaException.NoLeader("this node was removed from the cluster."
                         + " Nothing was done; connect to one that is a member, or read with level none."));
@@ -319,7 +312,7 @@ public final class ReplicaCore<R> {
         reads.flush();
         if (raft.hasReady()) {
             commitIndex = raft.commitIndex();
-            handOut(raft.ready());
+            output.handOut(raft.ready());
             noteLeader();
         }
         if (idleCallback != null && proposals.isIdle() && reads.isIdle()) {
@@ -443,25 +436,6 @@ public final class ReplicaCore<R> {
         }
         if (knownLeader == raft.id()) {
             upgrade.raiseIfAllKnow();
-        }
-    }
-
-    private void handOut(Ready output) {
-        for (ReadState state : output.readStates()) {
-            reads.confirmed(state.context(), state.index());
-        }
-        for (Message message : output.messages()) {
-            if (message instanceof Message.StorageAppend append) {
-                health.handedOut(append);
-                effects.store(append);
-            } else if (message instanceof Message.StorageApply apply) {
-                reads.handedOut(apply.entries());
-                effects.apply(apply);
-            } else if (message instanceof Message.InstallSnapshot install) {
-                catchUp.send(install);
-            } else {
-                effects.send(message.to(), new Frame.Raft(message));
-            }
         }
     }
 

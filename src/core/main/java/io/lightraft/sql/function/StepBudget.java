@@ -24,9 +24,9 @@ public final class StepBudget extends ProgressHandler {
     private static final int STRIDE = 1_000;
 
     /** The share of an entry's maximum that it gets regardless of its size, and the least that this amounts to. */
-    private static final int BASE_DIVISOR = 200;
+    private static final int BASE_DIVISOR = 500;
 
-    private static final int MIN_BASE = 25_000;
+    private static final int MIN_BASE = 10_000;
     private static final int STEPS_PER_TOKEN = 50;
 
     /** The statements whose tokens have not been added to the budget yet. Few entries ever need that. */

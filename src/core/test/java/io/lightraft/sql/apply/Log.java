@@ -32,7 +32,7 @@ public final class Log {
 
     /** Limits under which one short statement may fill a table, without running on a leader first. */
     public static final ClusterLimits ROOMY = new ClusterLimits(
-            1_000_000_000, 32 << 20, 32 << 20, 32 << 20, ClusterLimits.DEFAULT.keyLifetimeMillis(), false);
+            2_000_000_000, 32 << 20, 32 << 20, 32 << 20, ClusterLimits.DEFAULT.keyLifetimeMillis(), false);
 
     private static final UUID INCARNATION = new UUID(1, 2);
 

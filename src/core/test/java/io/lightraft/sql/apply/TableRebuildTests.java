@@ -489,7 +489,7 @@ class TableRebuildTests {
     /** If a deferred foreign key is violated, SQLite still deletes the rows of a dropped table that has such keys. */
     @Test
     void leaveTheSchemaAsItWasWhenTheyAreTooMuchForAnEntry() throws SQLException {
-        ClusterLimits few = new ClusterLimits(40_000_000, 1 << 20, 1 << 20, 1 << 20, 1_000, true);
+        ClusterLimits few = new ClusterLimits(100_000_000, 1 << 20, 1 << 20, 1 << 20, 1_000, true);
         Path file = directory.resolve("heavy.sqlite");
         try (SqliteStateMachine machine = SqliteStateMachine.open(file, few)) {
             Log.run(

@@ -69,8 +69,8 @@ enum PlantedTransactionBug {
             "apply.GroupApplyTests#aMemberThatIsNotAppliedTakesTheLaterOnesWithIt"),
     VERSION_4_CHANGES_ITS_MEANING(
             "command/Rules.java",
-            "return areAtLeast(5);",
-            "return areAtLeast(4);",
+            "allowGroupCommit() {\n        return areAtLeast(5);",
+            "allowGroupCommit() {\n        return areAtLeast(4);",
             "apply.GroupApplyTests#underVersion4AFailedTransactionStillMovesTheBase"),
     THE_CHECK_CONTINUES_WITHOUT_A_SQLITE_TRANSACTION(
             "transaction/GroupCheck.java",
