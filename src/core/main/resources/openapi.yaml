@@ -3,10 +3,10 @@ info:
   title: Lightraft
   version: "1"
   description: >-
-    SQLite, replicated with Raft. Any node takes any of these calls. The clients of libSQL and Turso use the same port
-    (POST /v2/pipeline, /v3/pipeline and /v3/cursor), and are told of in docs/clients.md. A path or host that is not
-    known, and web pages that are not allowed, get 404 and 403 everywhere. Where there are users, x-role tells which role
-    a call takes; without it, that of an admin.
+    SQLite, replicated with Raft. Every node accepts all of these calls. Clients of libSQL and Turso use the same port
+    (POST /v2/pipeline, /v3/pipeline and /v3/cursor); see docs/clients.md. On any path, an unknown path gets 404, and a
+    host or origin that is not allowed gets 403. If the cluster has users, x-role is the role that a call requires; the
+    default is admin.
 servers:
   - url: /
 security:
@@ -17,7 +17,7 @@ tags:
   - name: SQL
   - name: Whole databases
   - name: Cluster
-    description: Calls that change it are sent on to the leader, and answer when the change is in force.
+    description: Changes are forwarded to the leader, and return once they have taken effect.
   - name: State
 
 paths:
@@ -26,7 +26,7 @@ paths:
       tags: [SQL]
       operationId: execute
       x-role: write
-      summary: Runs statements that write, as one entry of the log.
+      summary: Runs write statements as one log entry.
       parameters:
         - $ref: "#/components/parameters/transaction"
         - $ref: "#/components/parameters/queue"
@@ -49,7 +49,7 @@ paths:
       tags: [SQL]
       operationId: queryOne
       x-role: read
-      summary: Runs a statement that reads.
+      summary: Runs a read statement.
       parameters:
         - name: q
           in: query
@@ -71,7 +71,7 @@ paths:
       tags: [SQL]
       operationId: query
       x-role: read
-      summary: Runs statements that read, all in one snapshot.
+      summary: Runs read statements in one snapshot.
       parameters:
         - $ref: "#/components/parameters/level"
         - $ref: "#/components/parameters/freshness"
@@ -93,7 +93,7 @@ paths:
       tags: [SQL]
       operationId: request
       x-role: write
-      summary: Runs statements of both kinds, in their order.
+      summary: Runs read and write statements in order.
       parameters:
         - $ref: "#/components/parameters/transaction"
         - $ref: "#/components/parameters/level"
@@ -118,7 +118,7 @@ paths:
       tags: [Whole databases]
       operationId: backup
       x-role: read
-      summary: Gives the database as of one moment, while it is in use.
+      summary: Downloads a consistent backup of the live database.
       parameters:
         - name: fmt
           in: query
@@ -127,22 +127,22 @@ paths:
         - name: tables
           in: query
           schema: { type: string }
-          description: With fmt=sql, the names of some tables, separated by commas.
+          description: With fmt=sql, a comma-separated list of the tables to export.
         - name: compress
           in: query
           schema: { type: boolean }
           allowEmptyValue: true
-          description: Packed with gzip.
+          description: Compress with gzip.
         - name: vacuum
           in: query
           schema: { type: boolean }
           allowEmptyValue: true
-          description: Without the room that deleted rows have left; takes longer.
+          description: Leave out free pages; takes longer.
         - name: noleader
           in: query
           schema: { type: boolean }
           allowEmptyValue: true
-          description: As this node has it, which may lack the latest writes.
+          description: Use this node's copy, which may lack the latest writes.
         - $ref: "#/components/parameters/timeout"
       responses:
         "200":
@@ -158,13 +158,13 @@ paths:
       tags: [Whole databases]
       operationId: load
       x-role: write
-      summary: Takes a SQLite file, or SQL text, of any length.
+      summary: Loads a SQLite file or an SQL script of any size.
       parameters:
         - name: replace
           in: query
           schema: { type: boolean }
           allowEmptyValue: true
-          description: Gives up the tables that are there. A SQLite file needs it where there are any.
+          description: Drop the existing tables. Required to load a SQLite file into a database that has tables.
         - $ref: "#/components/parameters/timeout"
       requestBody:
         required: true
@@ -183,8 +183,8 @@ paths:
       tags: [Cluster]
       operationId: cluster
       x-role: metrics
-      summary: Tells how all nodes are, in one answer. For the role metrics.
-      description: The nodes are asked once a second for all who want to know, and only while somebody does.
+      summary: Returns the status of all nodes. Requires the role metrics.
+      description: The nodes are polled at most once a second, and only while there are requests.
       responses:
         "200": { $ref: "#/components/responses/ClusterState" }
         default: { $ref: "#/components/responses/Problem" }
@@ -193,7 +193,7 @@ paths:
       tags: [Cluster]
       operationId: slow
       x-role: read
-      summary: Tells the newest 200 slow statements of each node. For the role read.
+      summary: Returns the latest 200 slow statements of each node. Requires the role read.
       responses:
         "200": { $ref: "#/components/responses/SlowStatements" }
         default: { $ref: "#/components/responses/Problem" }
@@ -202,7 +202,7 @@ paths:
       tags: [Cluster]
       operationId: transactions
       x-role: read
-      summary: Lists the open transactions, the holder of the write lock, and conflicts. For the role read.
+      summary: Lists the open transactions, the holder of the write lock, and conflicts. Requires the role read.
       description: The leader answers. Totals count from its start. Statements have a ? for each constant.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
@@ -234,10 +234,10 @@ paths:
       tags: [Cluster]
       operationId: login
       x-role: metrics
-      summary: Gives whoever sends a name and a password a token for eight hours.
+      summary: Exchanges a name and a password for a token that is valid for eight hours.
       responses:
         "200":
-          description: Who it is. Without a token where everybody may do all.
+          description: The user's name, role and token. There is no token if the cluster has no users.
           content:
             application/json:
               schema:
@@ -252,14 +252,14 @@ paths:
     get:
       tags: [Cluster]
       operationId: members
-      summary: Tells who is a member, and who leads.
+      summary: Lists the members and the leader.
       responses:
         "200": { $ref: "#/components/responses/Members" }
     post:
       tags: [Cluster]
       operationId: addMember
-      summary: Takes a node in as a learner, or moves a member to other addresses.
-      description: The learner becomes a voter by itself once it has caught up.
+      summary: Adds a node as a learner, or changes a member's addresses.
+      description: The learner is promoted automatically once it has caught up.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
       requestBody:
@@ -303,7 +303,7 @@ paths:
     delete:
       tags: [Cluster]
       operationId: removeMember
-      summary: Takes a member out.
+      summary: Removes a member.
       parameters:
         - $ref: "#/components/parameters/id"
         - $ref: "#/components/parameters/adminTimeout"
@@ -314,7 +314,7 @@ paths:
     post:
       tags: [Cluster]
       operationId: promoteMember
-      summary: Gives a learner a vote.
+      summary: Promotes a learner to voter.
       parameters:
         - $ref: "#/components/parameters/id"
         - $ref: "#/components/parameters/adminTimeout"
@@ -325,7 +325,7 @@ paths:
     post:
       tags: [Cluster]
       operationId: demoteMember
-      summary: Takes a voter's vote away, until it is promoted.
+      summary: Demotes a voter to learner, until it is promoted again.
       parameters:
         - $ref: "#/components/parameters/id"
         - $ref: "#/components/parameters/adminTimeout"
@@ -336,7 +336,7 @@ paths:
     post:
       tags: [Cluster]
       operationId: transferLeadership
-      summary: Lets another voter lead.
+      summary: Transfers leadership to another voter.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
       requestBody:
@@ -364,13 +364,13 @@ paths:
     get:
       tags: [Cluster]
       operationId: settings
-      summary: Tells the limits and defaults that all nodes share.
+      summary: Returns the cluster-wide limits and defaults.
       responses:
         "200": { $ref: "#/components/responses/Settings" }
     post:
       tags: [Cluster]
       operationId: changeSettings
-      summary: Changes some of them.
+      summary: Changes cluster-wide settings.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
       requestBody:
@@ -386,13 +386,13 @@ paths:
     get:
       tags: [Cluster]
       operationId: users
-      summary: Tells who may log in.
+      summary: Lists the users.
       responses:
         "200": { $ref: "#/components/responses/Users" }
     post:
       tags: [Cluster]
       operationId: saveUser
-      summary: Makes a user, or changes one.
+      summary: Creates or updates a user.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
       requestBody:
@@ -406,9 +406,9 @@ paths:
               properties:
                 name: { type: string }
                 role: { $ref: "#/components/schemas/Role" }
-                password: { type: string, description: "Stays as it is when it is left out, as do the limits." }
-                workMs: { type: integer, minimum: 0, description: "How long a statement may run; 0 for as long as others." }
-                statements: { type: integer, minimum: 0, description: "How many may run at once at each node; 0 for any number." }
+                password: { type: string, description: Unchanged if omitted. The same goes for the limits. }
+                workMs: { type: integer, minimum: 0, description: How long a statement may run; 0 for the cluster's limit. }
+                statements: { type: integer, minimum: 0, description: Maximum concurrent statements per node; 0 for no limit. }
             example: { name: ann, role: admin, password: correct horse }
       responses:
         "200": { $ref: "#/components/responses/Users" }
@@ -417,7 +417,7 @@ paths:
     post:
       tags: [Cluster]
       operationId: newToken
-      summary: Makes a token, which a program shows instead of a password.
+      summary: Creates a token, which a program can send instead of a password.
       parameters:
         - $ref: "#/components/parameters/userName"
         - $ref: "#/components/parameters/adminTimeout"
@@ -428,11 +428,11 @@ paths:
             schema:
               type: object
               properties:
-                days: { type: integer, default: 365, description: How long it holds. }
+                days: { type: integer, default: 365, description: How long the token is valid. }
             example: { days: 90 }
       responses:
         "200":
-          description: The token, which nobody can find out later.
+          description: The token. It can't be retrieved later.
           content:
             application/json:
               schema:
@@ -471,7 +471,7 @@ paths:
     get:
       tags: [Cluster]
       operationId: leftOut
-      summary: Entries of the log that no node could apply, and the statements that are refused since.
+      summary: Lists the skipped log entries, and the statements that are refused because of them.
       responses:
         "200": { $ref: "#/components/responses/LeftOut" }
         default: { $ref: "#/components/responses/Problem" }
@@ -500,7 +500,7 @@ paths:
     delete:
       tags: [Cluster]
       operationId: allowAgain
-      summary: Allows the statements of such an entry again, once the cause is mended.
+      summary: Allows the statements of a skipped entry again, once the cause is fixed.
       parameters:
         - name: index
           in: path
@@ -515,23 +515,23 @@ paths:
     post:
       tags: [Cluster]
       operationId: verify
-      summary: Compares all content of all nodes, while writes go on.
+      summary: Compares the content of all nodes, without blocking writes.
       parameters:
         - name: timeout
           in: query
           schema: { type: string, default: 60s }
       responses:
         "200":
-          description: What each node has.
+          description: The content hash of each node.
           content:
             application/json:
               schema:
                 type: object
                 properties:
-                  index: { type: integer, format: int64, description: Of the log's entry as of which they are compared. }
+                  index: { type: integer, format: int64, description: The log index at which the nodes are compared. }
                   equal:
                     type: [boolean, "null"]
-                    description: Null when no difference is known, but somebody has not answered.
+                    description: Null if no difference was found, but a node has not answered.
                   unanswered: { $ref: "#/components/schemas/NodeIds" }
                   nodes:
                     type: array
@@ -541,20 +541,20 @@ paths:
                         nodeId: { $ref: "#/components/schemas/NodeId" }
                         index: { type: integer, format: int64 }
                         hash: { type: [string, "null"] }
-                        equal: { type: [boolean, "null"], description: Whether it has what a majority has. }
+                        equal: { type: [boolean, "null"], description: Whether its hash matches that of a majority. }
         default: { $ref: "#/components/responses/Problem" }
   /admin/backup:
     get:
       tags: [Cluster]
       operationId: backupStatus
-      summary: How the continuous backup is, as the leader sees it.
+      summary: Returns the status of the continuous backup, as reported by the leader.
       responses:
         "200": { $ref: "#/components/responses/Backup" }
         default: { $ref: "#/components/responses/Problem" }
     post:
       tags: [Cluster]
       operationId: backupNow
-      summary: Has a copy of the state made for the backup now, and a restore tried.
+      summary: Starts a base backup and a trial restore now.
       responses:
         "200": { $ref: "#/components/responses/Backup" }
         default: { $ref: "#/components/responses/Problem" }
@@ -562,24 +562,24 @@ paths:
     post:
       tags: [Cluster]
       operationId: snapshot
-      summary: Lets this very node make a snapshot of its state.
+      summary: Takes a snapshot on this node.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200":
-          description: It is made.
+          description: The snapshot was taken.
           content:
             application/json:
               schema:
                 type: object
                 properties:
-                  index: { type: integer, format: int64, description: Of the last entry in it. }
+                  index: { type: integer, format: int64, description: The last log index in the snapshot. }
         default: { $ref: "#/components/responses/Problem" }
   /admin/vacuum:
     post:
       tags: [Cluster]
       operationId: vacuum
-      summary: Lets this very node give room that deleted rows have left back to the disk.
+      summary: Compacts this node's database file, to free the disk space of deleted rows.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
       responses:
@@ -599,18 +599,18 @@ paths:
       tags: [State]
       operationId: ready
       x-role: anybody
-      summary: Tells whether this node knows a leader and has caught up.
+      summary: Checks whether this node has a leader and has caught up.
       parameters:
         - name: noleader
           in: query
           schema: { type: boolean }
           allowEmptyValue: true
-          description: Whether it runs is enough.
+          description: Only check that the node is running.
         - name: sync
           in: query
           schema: { type: boolean }
           allowEmptyValue: true
-          description: It has to hold all that is committed at this moment, too.
+          description: Also wait until the node has applied everything committed so far.
         - $ref: "#/components/parameters/timeout"
       responses:
         "200": { $ref: "#/components/responses/Lines" }
@@ -620,7 +620,7 @@ paths:
       tags: [State]
       operationId: live
       x-role: anybody
-      summary: Tells whether this node works, also without a leader.
+      summary: Checks whether this node is alive, with or without a leader.
       responses:
         "200": { $ref: "#/components/responses/Lines" }
         "503": { $ref: "#/components/responses/Lines" }
@@ -634,7 +634,7 @@ paths:
         - name: key
           in: query
           schema: { type: string }
-          description: Of a part, as store.leader.
+          description: Return only this part, such as store.leader.
         - $ref: "#/components/parameters/pretty"
       responses:
         "200": { $ref: "#/components/responses/Described" }
@@ -653,7 +653,7 @@ paths:
         - name: ver
           in: query
           schema: { type: string }
-          description: With 2, as a list.
+          description: With 2, the nodes are returned as a list.
         - $ref: "#/components/parameters/pretty"
       responses:
         "200": { $ref: "#/components/responses/Described" }
@@ -673,7 +673,7 @@ paths:
       tags: [State]
       operationId: openapi
       x-role: anybody
-      summary: Gives this document.
+      summary: Returns this document.
       responses:
         "200":
           description: This document.
@@ -682,7 +682,7 @@ paths:
 
 components:
   securitySchemes:
-    basic: { type: http, scheme: basic, description: Where the cluster has users. }
+    basic: { type: http, scheme: basic, description: Required if the cluster has users. }
     token: { type: http, scheme: bearer }
   parameters:
     transaction:
@@ -690,29 +690,29 @@ components:
       in: query
       schema: { type: boolean }
       allowEmptyValue: true
-      description: All statements are done, or none.
+      description: Run all statements in one transaction.
     queue:
       name: queue
       in: query
       schema: { type: boolean }
       allowEmptyValue: true
-      description: Adds a sequence_number to the answer, which comes when the write is done.
+      description: Adds a sequence_number to the response, which is still sent only after the write is applied.
     level:
       name: level
       in: query
       schema: { type: string, enum: [linearizable, strong, weak, none, auto], default: linearizable }
-      description: How fresh the rows must be.
+      description: The read consistency level.
     freshness:
       name: freshness
       in: query
       schema: { type: string }
-      description: With level none or auto, how long ago this node may have heard of the leader.
+      description: With level none or auto, the maximum time since this node's last contact with the leader.
       example: 10s
     timeout:
       name: timeout
       in: query
       schema: { type: string, default: 30s }
-      description: How long the request may take. Without it that is for waiting, and a statement may run for workMs.
+      description: How long the request may take. If omitted, the default timeout limits only waiting, and a statement may run for workMs.
       example: 20s
     timings:
       name: timings
@@ -731,7 +731,7 @@ components:
       in: query
       schema: { type: boolean }
       allowEmptyValue: true
-      description: Names of columns with their table before them, as in `fruit.name`.
+      description: Prefix column names with their table, as in `fruit.name`.
     blob_array:
       name: blob_array
       in: query
@@ -748,12 +748,12 @@ components:
       name: Idempotency-Key
       in: header
       schema: { type: string }
-      description: A write with it can be sent again, to any node, and is done once.
+      description: A write with this key can be retried on any node, and is applied only once.
     adminTimeout:
       name: timeout
       in: query
       schema: { type: string, default: 10s }
-      description: How long the change may take. After that its outcome is not known.
+      description: How long to wait for the change. After a timeout its outcome is unknown.
       example: 20s
     id:
       name: id
@@ -771,7 +771,7 @@ components:
   requestBodies:
     Statements:
       required: true
-      description: Any type but text/plain, which is a single statement, is taken for JSON.
+      description: A text/plain body is a single statement. Any other type is parsed as JSON.
       content:
         application/json:
           schema:
@@ -783,13 +783,13 @@ components:
                 - type: array
                   minItems: 1
                   description: >-
-                    A statement and its parameters: null, a number, a text, a boolean, or a blob as an array of its
-                    bytes; an object has named ones.
+                    A statement and its parameters. A value is null, a number, a string, a boolean, or a blob as an array of
+                    bytes. Use an object for named parameters.
           example: [["SELECT ?, :name", 1, { name: plum }]]
 
   responses:
     Backup:
-      description: How it is at this moment.
+      description: The current status of the backup.
       content:
         application/json:
           schema:
@@ -797,23 +797,23 @@ components:
             properties:
               to: { type: string }
               savedBy: { type: [integer, "null"], description: The node that saves the log. }
-              branch: { type: [string, "null"], description: The folder there. }
-              begun: { type: [string, "null"], format: date-time, description: Since when there is something. }
-              savedIndex: { type: integer, format: int64, description: Up to which the log is saved. }
+              branch: { type: [string, "null"], description: The folder of the current timeline in the backup location. }
+              begun: { type: [string, "null"], format: date-time, description: The earliest time that the backup covers. }
+              savedIndex: { type: integer, format: int64, description: The last log index that is saved. }
               unsavedSeconds: { type: number, description: The age of the oldest write that is not saved yet. }
-              failure: { type: [string, "null"], description: Why nothing could be saved at the last try. }
-              warning: { type: [string, "null"], description: What an operator should look at. }
+              failure: { type: [string, "null"], description: Why the last attempt to save failed. }
+              warning: { type: [string, "null"], description: A problem that an operator should check. }
               copy:
                 type: [object, "null"]
-                description: The newest copy of the state.
+                description: The latest base backup.
                 properties:
                   index: { type: integer, format: int64 }
                   time: { type: string, format: date-time }
               copyFailure: { type: [string, "null"] }
-              proven: { type: [string, "null"], format: date-time, description: When a restore last gave what the cluster had. }
-              doubt: { type: [string, "null"], description: "Why the last one did not, and when it is tried again." }
+              proven: { type: [string, "null"], format: date-time, description: When a trial restore last matched the cluster's data. }
+              doubt: { type: [string, "null"], description: "Why the last trial restore failed, and when it is retried." }
     LeftOut:
-      description: They were applied as writes that failed.
+      description: These entries count as failed writes.
       content:
         application/json:
           schema:
@@ -827,28 +827,28 @@ components:
                     index: { type: integer, format: int64 }
                     refused:
                       type: array
-                      description: How the texts begin.
+                      description: The beginning of each refused statement.
                       items: { type: string }
     Results:
       description: >-
-        A result for each statement. An error of a statement stands in its result; outcome unknown there means that a
-        write may or may not have been done.
+        One result per statement, which has the statement's error if it failed. The error "outcome unknown" means that a
+        write may or may not have been applied.
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Results" }
     Loaded:
-      description: The database is in its place. A text has the result of its last statement.
+      description: The database was loaded. For a script, this is the result of its last statement.
       headers:
         Lightraft-Notes:
           description: >-
-            What was mended in the file, what of it can't be used, and which nodes have no room for it, as a JSON
+            Notes on what was repaired in the file, what is not supported, and which nodes lack disk space, as a JSON
             array of strings.
           schema: { type: string }
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Results" }
     BadRequest:
-      description: Nothing was done. The text says what is wrong.
+      description: Invalid request; nothing was done. The body explains why.
       content:
         text/plain: {}
     TooLong:
@@ -856,23 +856,23 @@ components:
       content:
         text/plain: {}
     KeyReused:
-      description: Nothing was done, as the Idempotency-Key came with another request before.
+      description: Nothing was done, because the Idempotency-Key was already used for a different request.
       content:
         text/plain: {}
     NotDone:
-      description: Nothing was done, and it can be sent again. With an Idempotency-Key, the outcome may be unknown.
+      description: Nothing was done, and the request can be retried. With an Idempotency-Key, the outcome may be unknown.
       content:
         text/plain: {}
     NoRoom:
-      description: Nothing was done, as this node has no room for it on its disk.
+      description: Nothing was done, because this node is out of disk space.
       content:
         text/plain: {}
     Lines:
-      description: A line for each thing that has to be in order.
+      description: One line per check.
       content:
         text/plain: {}
     Described:
-      description: What rqlite's clients look for.
+      description: The fields that rqlite's clients expect.
       content:
         application/json: {}
     ClusterState:
@@ -883,13 +883,13 @@ components:
             type: object
             properties:
               cluster: { type: string, description: Its name. }
-              nodeId: { type: integer, description: Of the node that was asked. }
-              time: { type: integer, format: int64, description: "By its clock, in milliseconds since 1970." }
+              nodeId: { type: integer, description: The node that answered. }
+              time: { type: integer, format: int64, description: "That node's time, in milliseconds since 1970." }
               state:
                 type: string
                 enum: [GOOD, IMPAIRED, DOWN]
-                description: An impaired cluster serves, and something is wrong with it.
-              summary: { type: string, description: The same in a sentence. }
+                description: An impaired cluster serves requests, but has a problem.
+              summary: { type: string, description: The state in one sentence. }
               leaderId: { type: [integer, "null"] }
               term: { type: integer, format: int64 }
               unanswered: { $ref: "#/components/schemas/NodeIds" }
@@ -904,10 +904,10 @@ components:
                     rpcAddress: { type: string }
                     httpAddress: { type: string }
                     connected: { type: boolean, description: Whether the node that was asked is connected to it. }
-                    behind: { type: integer, format: int64, description: Entries that it lacks for longer than a second. }
+                    behind: { type: integer, format: int64, description: How many entries it has been behind for more than a second. }
                     report: { $ref: "#/components/schemas/NodeReport" }
     SlowStatements:
-      description: By node, the newest first.
+      description: Grouped by node, newest first.
       content:
         application/json:
           schema:
@@ -920,19 +920,19 @@ components:
                   type: object
                   properties:
                     nodeId: { $ref: "#/components/schemas/NodeId" }
-                    slowMillis: { type: integer, description: What takes as long is slow. Left out where nothing is. }
+                    slowMillis: { type: integer, description: The threshold for a slow statement. Omitted if there is none. }
                     statements:
                       type: array
                       items:
                         type: object
                         properties:
                           sql: { type: string, description: With a question mark for each constant. }
-                          whole: { type: boolean, description: False when it is too long to be kept. }
-                          together: { type: integer, description: How many statements came in its request. }
+                          whole: { type: boolean, description: False if the statement was truncated. }
+                          together: { type: integer, description: The number of statements in its request. }
                           count: { type: integer, format: int64 }
                           totalMillis: { type: integer, format: int64 }
                           longestMillis: { type: integer, format: int64 }
-                          lastMillis: { type: integer, format: int64, description: "When, in milliseconds since 1970." }
+                          lastMillis: { type: integer, format: int64, description: "When it last ran, in milliseconds since 1970." }
                           outcome: { type: string, enum: [done, failed, refused, unknown] }
     Transactions:
       description: The transactions on the leader.
@@ -951,7 +951,7 @@ components:
                 properties:
                   count: { type: integer, format: int64 }
                   totalMillis: { type: integer, format: int64 }
-                  longestMillis: { type: integer, format: int64, description: Of the last minute or two. }
+                  longestMillis: { type: integer, format: int64, description: The longest wait in the last minute or two. }
               open:
                 type: array
                 description: Oldest first.
@@ -999,7 +999,7 @@ components:
                     clientAddress: { type: string }
                     rpcAddress: { type: string }
                     httpAddress: { type: string }
-                    staysLearner: { type: boolean, description: Until it is promoted. }
+                    staysLearner: { type: boolean, description: It stays a learner until it is promoted. }
                     reachable: { type: boolean }
     Users:
       description: All users.
@@ -1026,14 +1026,14 @@ components:
                           id: { type: string }
                           expires: { type: string, format: date-time }
     Settings:
-      description: All of them.
+      description: All settings.
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Settings" }
     Problem:
       description: >-
-        400 and 422: the call makes no sense. 409 and 503: it can't be done now, and was not. 502 and 504: the outcome is
-        not known; look at the members before you ask again.
+        400 and 422: invalid request. 409 and 503: not possible now; nothing was done. 502 and 504: the outcome is
+        unknown; check the members before retrying.
       content:
         application/problem+json:
           schema:
@@ -1059,7 +1059,7 @@ components:
               rows_affected: { type: integer, format: int64 }
               columns: { type: array, items: { type: string } }
               types:
-                description: Of the columns; with associative, by their names.
+                description: The column types; keyed by column name with associative.
               values: { type: array, items: { type: array } }
               rows: { type: [array, "null"], items: { type: object } }
               error: { type: string }
@@ -1070,7 +1070,7 @@ components:
     Role:
       type: string
       enum: [metrics, read, write, admin]
-      description: Each may do what those before it may.
+      description: Each role includes the permissions of the roles before it.
     NodeId:
       type: integer
       minimum: 0
@@ -1081,7 +1081,7 @@ components:
       items: { $ref: "#/components/schemas/NodeId" }
     NodeReport:
       type: object
-      description: What the node tells of itself; left out when it gave no answer.
+      description: The node's own status; omitted if it did not answer.
       properties:
         nodeId: { $ref: "#/components/schemas/NodeId" }
         version: { type: string }
@@ -1093,14 +1093,14 @@ components:
         lastLogIndex: { type: integer, format: int64 }
         health: { type: string, enum: [UP, OUT_OF_SERVICE, DOWN] }
         problems: { type: array, items: { type: string } }
-        writesPerSecond: { type: number, description: Of its own clients; there once somebody has looked for a second. }
-        slowestWritesMillis: { type: number, description: The 99th percentile of their durations. }
+        writesPerSecond: { type: number, description: Writes of this node's clients. Present after a second of polling. }
+        slowestWritesMillis: { type: number, description: The 99th percentile of their latency. }
         diskBytes: { type: integer, format: int64 }
         diskFreeBytes: { type: integer, format: int64 }
         databaseBytes: { type: integer, format: int64 }
         logBytes: { type: integer, format: int64 }
         certificateDaysLeft: { type: integer }
-        unsavedSeconds: { type: number, description: The age of the oldest write that the backup lacks. }
+        unsavedSeconds: { type: number, description: The age of the oldest write that is not backed up yet. }
     Transaction:
       type: object
       properties:
@@ -1117,7 +1117,7 @@ components:
       type: object
       required: [nodeId]
       additionalProperties: false
-      description: Addresses are needed of a node that the leader's lightraft.toml does not name.
+      description: Addresses are required for a node that is not listed in the leader's lightraft.toml.
       properties:
         nodeId: { $ref: "#/components/schemas/NodeId" }
         clientAddress: { type: string }

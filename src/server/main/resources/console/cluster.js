@@ -21,7 +21,7 @@ const ROLES = {
 }
 
 export default function cluster(root) {
-  const headline = h('h1', { role: 'status' }, 'Asking the node…')
+  const headline = h('h1', { role: 'status' }, 'Loading…')
   const further = h('p', { hidden: true })
   const subline = h('p.muted')
   const actions = h('div.buttons')
@@ -33,7 +33,7 @@ export default function cluster(root) {
   const nodes = h('section.nodes', { 'aria-label': 'Nodes' })
   const events = h('ol.events')
   const happened = h('section.card', { hidden: true }, h('h2', null, 'Events'), events)
-  overTime.append(h('div.title', null, h('h2', null, 'How far each node has the log'), legend), log, h('h2', null, 'Writes a second'), writes)
+  overTime.append(h('div.title', null, h('h2', null, 'Log position by node'), legend), log, h('h2', null, 'Writes per second'), writes)
   root.append(h('div.head', null, h('div.summary', null, headline, further, subline), actions), figures, nodes, overTime, happened)
 
   const history = remembered()
@@ -75,12 +75,12 @@ export default function cluster(root) {
     const entries = Math.max(0, ...reports.map(report => report.commitIndex))
     const unsaved = reports.find(report => report.unsavedSeconds != null)?.unsavedSeconds
     fill(figures, !state.nodes.length ? [] : [
-      ['Writes a second', count(rate)],
-      ['Write latency (p99)', slowest ? duration(slowest) : '–', '99 of 100 writes took no longer'],
+      ['Writes per second', count(rate)],
+      ['Write latency (p99)', slowest ? duration(slowest) : '–', '99% of writes were at least this fast'],
       ['Entries in the log', count(entries)],
-      ['Leader', state.leaderId == null ? 'none' : `node ${state.leaderId}`, 'Each leader has a term of its own', `term ${state.term}`],
-      unsaved == null ? ['Backup', 'none', 'lightraft.toml names no place for one']
-        : ['Backup', unsaved < 60 ? 'up to date' : `${duration(unsaved * 1000)} behind`, 'The age of the oldest write that it lacks']
+      ['Leader', state.leaderId == null ? 'none' : `node ${state.leaderId}`, 'Each election starts a new term', `term ${state.term}`],
+      unsaved == null ? ['Backup', 'none', 'No [backup] section in lightraft.toml']
+        : ['Backup', unsaved < 60 ? 'up to date' : `${duration(unsaved * 1000)} behind`, 'The age of the oldest write that is not backed up yet']
     ].map(([name, value, title, more]) => h('div', { title }, h('dt', null, name), h('dd', null, value, more && h('small', null, more)))))
     fill(legend, state.nodes.map(node => h('li', null, swatch(node.nodeId), `node ${node.nodeId}`)))
     fill(nodes, state.nodes.map(node => card(node, state)))
@@ -91,7 +91,7 @@ export default function cluster(root) {
   /** The node that gave this page is gone. Others have one as well. */
   function lost() {
     const others = history.addresses.filter(other => other.id !== history.asked && !history.gone.includes(other.id))
-    subline.replaceChildren(others.length ? 'Look at the cluster from ' : 'It is asked again each second.',
+    subline.replaceChildren(others.length ? 'Open the console on ' : 'Retrying every second.',
       ...others.flatMap((other, i) => [i ? ', ' : '', h('a', { href: address(other.http) }, `node ${other.id}`)]))
     fill(actions, [])
   }
@@ -109,27 +109,27 @@ export default function cluster(root) {
       report ? h('dl', null,
         row('Log', node.behind ? `${plural(node.behind, 'entry', 'entries')} behind` : 'up to date', `Applied up to entry ${count(report.lastApplied)}`),
         row('Writes', report.writesPerSecond == null ? '–' : `${count(report.writesPerSecond)}/s`
-          + (report.slowestWritesMillis ? `, p99 ${duration(report.slowestWritesMillis)}` : ''), 'Of clients that are connected here'),
-        row('Database', bytes(report.databaseBytes), `The log takes ${bytes(report.logBytes)} besides`),
+          + (report.slowestWritesMillis ? `, p99 ${duration(report.slowestWritesMillis)}` : ''), 'Writes of the clients connected to this node'),
+        row('Database', bytes(report.databaseBytes), `The log uses another ${bytes(report.logBytes)}`),
         row('Disk', h('span.meter', null, meter(report), `${bytes(report.diskFreeBytes)} free`)),
         report.certificateDaysLeft != null && row('Certificate', `${plural(report.certificateDaysLeft, 'day')} left`)) : h('p.muted', null,
-        node.connected ? 'It is connected. A release before this one does not tell how it is.' : lastSeen(node.nodeId)),
+        node.connected ? 'Connected, but it runs an older release that does not report its status.' : lastSeen(node.nodeId)),
       h('div.foot', null,
-        h('a', { href: address(node.httpAddress), title: 'Look at the cluster from there' }, node.httpAddress),
+        h('a', { href: address(node.httpAddress), title: 'Open the console on this node' }, node.httpAddress),
         may('admin') && choices(node, state).length > 0
           && h('button.quiet', { click: () => manage(node), 'aria-label': `Manage node ${node.nodeId}` }, 'Manage')))
   }
 
   function lastSeen(id) {
     const seen = history.samples.findLast(sample => id in sample.applied)
-    return `${seen ? `It answered last at ${time(seen.at)}, with entry ${count(seen.applied[id])}. ` : ''}It is asked again each second.`
+    return `${seen ? `Last seen at ${time(seen.at)}, with entry ${count(seen.applied[id])}. ` : ''}Retrying every second.`
   }
 
   function choices(node, state) {
     return [
       node.nodeId !== state.leaderId && node.role === 'VOTER' && node.report && state.leaderId != null
-        && ['Make it the leader', 'The others follow it from then on.', lead],
-      node.nodeId === state.nodeId && ['Take a snapshot', 'A copy of its state, from which others can catch up.', snapshot],
+        && ['Make it the leader', 'Transfer leadership to this node.', lead],
+      node.nodeId === state.nodeId && ['Take a snapshot', 'Copy its database, so that other nodes can catch up from it.', snapshot],
       state.nodes.length > 1 && ['Remove it from the cluster', 'For a machine that is lost, or not needed any more.', remove]
     ].filter(Boolean)
   }
@@ -149,8 +149,8 @@ export default function cluster(root) {
   function lead(node, state) {
     confirm({
       title: `Make node ${node.nodeId} the leader`,
-      text: `Node ${state.leaderId} hands over to it. Writes wait for a moment; none is lost.`,
-      button: 'Hand over',
+      text: `Node ${state.leaderId} transfers leadership to it. Writes pause briefly; none is lost.`,
+      button: 'Transfer leadership',
       act: async () => { await ask('admin/leader', { method: 'POST', body: { nodeId: node.nodeId } }) }
     })
   }
@@ -158,8 +158,8 @@ export default function cluster(root) {
   function snapshot(node) {
     confirm({
       title: `Take a snapshot on node ${node.nodeId}`,
-      text: 'The node writes a copy of its state beside the database, from which others can catch up. It goes on serving, and needs as much room on the disk as the database takes.',
-      button: 'Take it',
+      text: 'The node writes a copy of its database, from which other nodes can catch up. It keeps serving requests, and needs free disk space for the copy.',
+      button: 'Take snapshot',
       act: async () => `Done, up to entry ${count((await ask('admin/snapshot?timeout=10m', { method: 'POST' })).index)}.`
     })
   }
@@ -169,8 +169,8 @@ export default function cluster(root) {
     const spare = Math.ceil(voters / 2) - 1
     confirm({
       title: `Remove node ${node.nodeId} from the cluster`,
-      text: `It gets no more of the log and stops serving; its files stay where they are. Of the others, ${
-        spare ? `${spare} may fail then before nothing can be written` : 'none may fail then, or nothing can be written'}.`,
+      text: `The node stops replicating and serving requests; its files are kept. Of the remaining nodes, ${
+        spare ? `${spare} can fail without losing quorum` : 'none can fail without losing quorum'}.`,
       button: 'Remove',
       danger: true,
       act: async () => { await ask(`admin/members/${node.nodeId}`, { method: 'DELETE' }) }
@@ -182,13 +182,13 @@ export default function cluster(root) {
       h('label', { for: id }, name), h('input', { id, placeholder, autocapitalize: 'none', ...properties })]
     const content = h('div', null,
       field('nodeId', 'Its index in lightraft.toml', '3', { required: true, inputmode: 'numeric', pattern: '[0-9]{1,4}' }),
-      h('details', null, h('summary', null, 'The leader’s lightraft.toml doesn’t name it'),
+      h('details', null, h('summary', null, 'Addresses, if the leader’s lightraft.toml doesn’t list the node'),
         field('rpcAddress', 'Address for other nodes', 'db3.example:56453'),
         field('clientAddress', 'Address for nc', 'db3.example:6453'),
         field('httpAddress', 'Address for HTTP', 'db3.example:4001')))
     confirm({
       title: 'Add a node',
-      text: 'Start it first, without data. It copies everything while the others go on, and gets a vote once it has caught up.',
+      text: 'Start the node first, without data. It copies the database in the background, and becomes a voter once it has caught up.',
       content,
       button: 'Add',
       act: async () => {
@@ -209,14 +209,14 @@ export default function cluster(root) {
   function verify() {
     confirm({
       title: 'Compare contents',
-      text: 'Every node reads all it has, as of the same entry of the log, and the hashes are compared. Writes go on meanwhile.',
+      text: 'Every node hashes its database at the same log index, and the hashes are compared. Writes are not blocked.',
       button: 'Compare',
       act: async () => {
         const { equal, index, nodes: all, unanswered } = await ask('admin/verify?timeout=10m', { method: 'POST' })
         const differ = all.filter(node => node.equal === false).map(node => `node ${node.nodeId}`)
-        return equal ? `All ${all.length} nodes hold the same, as of entry ${count(index)}.`
-          : differ.length ? `Not the same: ${differ.join(', ')} differs from the majority.`
-            : equal === false ? 'The nodes differ, and no majority holds the same.'
+        return equal ? `All ${all.length} nodes have the same data, as of entry ${count(index)}.`
+          : differ.length ? `Mismatch: ${differ.join(', ')} differs from the majority.`
+            : equal === false ? 'The nodes differ, and no majority agrees.'
               : `No difference was found, but ${unanswered.map(id => `node ${id}`).join(', ')} did not answer.`
       }
     })
@@ -272,7 +272,7 @@ function note(history, state) {
     history.gone = state.unanswered
     if (state.leaderId != null && (state.leaderId !== history.leader || state.term !== history.term)) {
       const first = history.leader == null
-      tell(`${first ? 'you began to look; ' : ''}node ${state.leaderId} leads, term ${state.term}`, state.leaderId)
+      tell(`${first ? 'console opened; ' : ''}node ${state.leaderId} is the leader, term ${state.term}`, state.leaderId)
       if (!first) {
         history.marks.push({ at, id: state.leaderId, term: state.term })
       }
@@ -317,7 +317,7 @@ function draw(plots, history, logPlace, writesPlace) {
           label: `node ${id}`, scale: i ? `y${i}` : 'y', stroke: paint(`--node-${id % 8}`), width: LINE, points: { show: false }
         })), marks(history), besides(ids.length)), lines, logPlace),
         new uPlot(options(history, width, 110, [{
-          label: 'writes a second', stroke: paint('--accent'), fill: `${paint('--accent')}22`, width: 2, points: { show: false }
+          label: 'writes per second', stroke: paint('--accent'), fill: `${paint('--accent')}22`, width: 2, points: { show: false }
         }], [], {}, true), rates, writesPlace)
       ]
     }
@@ -384,7 +384,7 @@ function marks(history) {
         ctx.font = `500 ${12 * ratio}px system-ui, sans-serif`
         for (const { at, id, term } of history.marks) {
           const x = plot.valToPos(at / 1000, 'x', true)
-          const label = `node ${id} leads, term ${term}`
+          const label = `node ${id} is the leader, term ${term}`
           const right = x + ctx.measureText(label).width + 12 * ratio > plot.bbox.left + plot.bbox.width
           ctx.strokeStyle = paint(`--node-${id % 8}`)
           ctx.fillStyle = paint('--text')

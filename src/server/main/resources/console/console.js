@@ -322,7 +322,7 @@ function frame() {
       h('span.long', null, one.title), h('span.short', null, one.short ?? one.title))))
     document.querySelector('.who').replaceChildren(
       h('a.state', { href: '#cluster' }, h('i.dot'), h('span')),
-      session?.name ? h('button.quiet', { click: logOut, title: `${session.name}, who may ${session.role}` }, `Log out ${session.name}`) : '')
+      session?.name ? h('button.quiet', { click: logOut, title: `${session.name} (role: ${session.role})` }, `Log out ${session.name}`) : '')
   }
   const state = document.querySelector('.who .state')
   if (last !== undefined) {

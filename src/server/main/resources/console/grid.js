@@ -47,7 +47,7 @@ function cell(one, right) {
     }
     element.classList.add('long')
     element.tabIndex = 0
-    element.title = 'A click or Enter shows more of it'
+    element.title = 'Click or press Enter to show more'
     element.addEventListener('click', () => getSelection().toString() || toggle())
     element.addEventListener('keydown', event => event.key === 'Enter' && toggle())
   }

@@ -7,7 +7,7 @@ function kind(detail) {
   return /^SCAN (?!CONSTANT|\()/.test(detail) && !/VIRTUAL TABLE/.test(detail) ? 'scan' : /TEMP B-TREE|AUTOMATIC/.test(detail) ? 'sort' : ''
 }
 
-const NOTES = { scan: 'reads all rows', sort: 'sorts, or makes an index, each time' }
+const NOTES = { scan: 'reads all rows', sort: 'sorts or builds a temporary index on every run' }
 
 export async function plan(sql) {
   const bare = sql.replace(/^\s*EXPLAIN\s+(QUERY\s+PLAN\s+)?/i, '')
@@ -22,5 +22,5 @@ export function tree(rows) {
     return children.length ? h('ul', null, children.map(({ id, detail }) => h('li', null,
       h('span', { class: kind(detail) }, detail), kind(detail) && h('em', { class: kind(detail) }, NOTES[kind(detail)]), below(id)))) : null
   }
-  return h('div.plan', null, below(0) ?? h('p.muted', null, 'There is nothing to plan: this statement looks up no rows.'))
+  return h('div.plan', null, below(0) ?? h('p.muted', null, 'No query plan: this statement reads no rows.'))
 }

@@ -3,16 +3,16 @@ import { ask, count, duration, fill, h, plural, sentence, time } from './console
 import { plan } from './plan.js'
 
 const PAUSE_MILLIS = 5000
-const COLUMNS = ['How often', 'Mean', 'Longest', 'Last', 'Node']
+const COLUMNS = ['Count', 'Mean', 'Longest', 'Last', 'Node']
 /** One that was cancelled, or ran out of time, is "refused" to programs. */
-const ENDS = { failed: 'failed', refused: 'not finished', unknown: 'may have been done' }
+const ENDS = { failed: 'failed', refused: 'not finished', unknown: 'outcome unknown' }
 
 export default function slow(root) {
   const note = h('p.muted')
   const head = h('thead', null, h('tr', null, h('th', null, 'Statement'), COLUMNS.map(name => h('th.number', null, name))))
   const grid = h('table.wide', null, head)
-  const none = h('div.card.empty', { hidden: true }, h('h2', null, 'None so far'), h('p.muted', null,
-    'What takes long will be here with its plan, in which reads of whole tables are marked.'))
+  const none = h('div.card.empty', { hidden: true }, h('h2', null, 'No slow statements yet'), h('p.muted', null,
+    'Slow statements appear here with their query plans. Full table scans are highlighted.'))
   const table = h('div.card.scroll', { hidden: true }, grid)
   root.append(h('div', null, h('h1', null, 'Slow statements'), note), none, table)
 
@@ -30,10 +30,10 @@ export default function slow(root) {
   function show({ nodes, unanswered }) {
     const all = merge(nodes)
     const limits = nodes.flatMap(node => node.slowMillis ?? [])
-    const limit = !limits.length ? 'No time is set from which on a statement is slow (slowStatementMs)'
-      : `${all.length ? 'What took' : 'Nothing took'} ${duration(Math.min(...limits))} or longer since the nodes started`
-    note.textContent = `${limit}${all.length ? ', the newest first' : ''}.${
-      unanswered.length ? ` Without ${unanswered.map(id => `node ${id}`).join(', ')}, which did not answer.` : ''}`
+    const limit = !limits.length ? 'No threshold for slow statements is set (slowStatementMs)'
+      : `${all.length ? 'Statements that took' : 'No statement took'} ${duration(Math.min(...limits))} or longer since the nodes started`
+    note.textContent = `${limit}${all.length ? ', newest first' : ''}.${
+      unanswered.length ? ` Not included: ${unanswered.map(id => `node ${id}`).join(', ')} did not answer.` : ''}`
     table.hidden = !all.length
     none.hidden = all.length || !limits.length
     if (!grid.querySelector('.plan')) { // one that somebody reads stays where it is

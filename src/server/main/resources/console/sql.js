@@ -26,19 +26,19 @@ export default async function sql(root) {
   const place = h('div.editor')
   const run = h('button.primary', { click: () => start(false), title: 'Ctrl-Enter' }, 'Run')
   const runAll = h('button', { click: startAll, title: 'Ctrl-Shift-Enter' }, 'Run all')
-  const explain = h('button', { click: () => start(true), title: 'How SQLite would go about it; nothing is run' }, 'Plan')
+  const explain = h('button', { click: () => start(true), title: 'Show the query plan without running the statement' }, 'Plan')
   const cancel = h('button', { click: () => running?.abort(), hidden: true }, 'Cancel')
-  const level = h('select', { 'aria-label': 'How fresh reads have to be' },
+  const level = h('select', { 'aria-label': 'Read consistency' },
     h('option', { value: 'linearizable' }, 'Latest rows'),
-    h('option', { value: 'weak' }, 'Weak: as the leader has them'),
-    h('option', { value: 'none' }, 'None: as this node has them'))
+    h('option', { value: 'weak' }, 'Weak: the leader’s data'),
+    h('option', { value: 'none' }, 'None: this node’s data'))
   const values = h('div.values')
   const open = h('span.open', { hidden: true }, 'In a transaction')
   const results = h('section.results', { 'aria-label': 'Result', 'aria-live': 'polite' })
   root.append(
     h('section.card.input', null, place, values,
       h('div.bar-of-tools', null, run, runAll, explain, cancel, open,
-        h('span.hint.muted', null, 'Run takes the statement under the cursor, or what is selected.',
+        h('span.hint.muted', null, 'Run executes the selection, or the statement under the cursor.',
           h('span.keys', null, ' Ctrl-Enter; all: Ctrl-Shift-Enter')), level)),
     results)
 
@@ -134,7 +134,7 @@ export default async function sql(root) {
     const before = Object.fromEntries([...values.querySelectorAll('input')].map(input => [input.name, input.value]))
     if (names.join('\0') !== Object.keys(before).join('\0')) {
       values.replaceChildren(...names.map(name => h('label', null, h('code', null, name),
-        h('input', { name, value: before[name] ?? '', placeholder: 'NULL', title: '12 is a number, \'12\' and plum are texts, nothing is NULL' }))))
+        h('input', { name, value: before[name] ?? '', placeholder: 'NULL', title: '12 is a number, \'12\' and plum are text, and an empty field is NULL' }))))
     }
     return [...values.querySelectorAll('input')].find(input => !(input.name in before))
   }
@@ -144,7 +144,7 @@ export default async function sql(root) {
     const all = statements(editor.getValue())
     const unasked = running ? null : askValues(all)
     if (unasked) {
-      results.replaceChildren(h('div.card.muted', null, 'Give the parameters their values, then run all again.'))
+      results.replaceChildren(h('div.card.muted', null, 'Enter the parameter values, then run all again.'))
       unasked.focus()
     } else {
       start(false, all)
@@ -189,11 +189,11 @@ export default async function sql(root) {
       await task(running.signal)
     } catch (e) {
       if (e.name === 'AbortError') {
-        results.replaceChildren(h('div.card.muted', null, inside && !all.some(one => isEnd(one.text)) ? 'Cancelled, and the transaction with it.'
-          : all.every(one => isRead(one.text)) ? 'Cancelled.' : 'Cancelled. A write may have been done.'))
+        results.replaceChildren(h('div.card.muted', null, inside && !all.some(one => isEnd(one.text)) ? 'Cancelled. The transaction was rolled back.'
+          : all.every(one => isRead(one.text)) ? 'Cancelled.' : 'Cancelled. A write may have been applied.'))
       } else {
-        await fail(e, all, inside && !inTransaction() ? 'The transaction is over.'
-          : e instanceof NoAnswer && !all.every(one => isRead(one.text)) && 'A write may have been done: look before you repeat it.')
+        await fail(e, all, inside && !inTransaction() ? 'The transaction has ended.'
+          : e instanceof NoAnswer && !all.every(one => isRead(one.text)) && 'A write may have been applied: check before retrying.')
       }
     } finally {
       clearTimeout(slow)
@@ -212,7 +212,7 @@ export default async function sql(root) {
   async function fail(e, all, over) {
     const behind = e.step == null ? 0 : all.length - e.step - 1
     results.replaceChildren(...shown(e.answers ?? [], all), h('div.card.failed', { role: 'alert' }, h('strong', null, 'Error: '), e.message,
-      behind > 0 && h('p.muted', null, behind === 1 ? 'The statement behind it was not run.' : `The ${behind} statements behind it were not run.`),
+      behind > 0 && h('p.muted', null, behind === 1 ? 'The following statement was not run.' : `The following ${behind} statements were not run.`),
       over && h('p.muted', null, over)))
     const spot = await find(e.message, all[e.step ?? 0])
     if (spot) {

@@ -52,9 +52,9 @@ export default function tables(root) {
     list()
     if (!schema.tables.length) {
       detail.replaceChildren(h('div.card.empty', null, h('h1', null, 'No tables yet'),
-        h('p.muted', null, isDown() ? 'None can be made now, as nothing can be written.'
-          : may('write') ? 'The editor has a first one prepared.' : 'Somebody who may write has to make one.'),
-        may('write') && !isDown() && h('a.button', { href: '#sql' }, 'Make a table')))
+        h('p.muted', null, isDown() ? 'Tables can’t be created while the cluster accepts no writes.'
+          : may('write') ? 'The SQL editor has an example to start from.' : 'Creating a table requires the role write.'),
+        may('write') && !isDown() && h('a.button', { href: '#sql' }, 'Create a table')))
     } else if (!table) {
       detail.replaceChildren(h('div.card', null, h('h1', null, counted(schema.tables)), drawing(schema, schema.tables)))
     } else {
@@ -74,7 +74,7 @@ export default function tables(root) {
         const [found] = await read(`SELECT ${values.join(', ') || '*'} FROM ${quoted(current)} LIMIT ${FIRST_ROWS}`)
         heading.textContent = found.length < FIRST_ROWS ? plural(found.length, 'row') : `The first ${FIRST_ROWS} rows`
         rows.replaceChildren(found.length ? grid(table.columns, found.map(row => columns.map((_, i) => cellOf(row[`v${i}`])))).table
-          : h('p.muted', null, 'There are none.'))
+          : h('p.muted', null, 'No rows.'))
       } catch (e) {
         rows.replaceChildren(h('p.problem', null, e.message))
       }
@@ -96,7 +96,7 @@ export default function tables(root) {
             keys.filter(key => key.source.split(', ').includes(column.name)).map(target))))))),
       indexes.length > 0 && h('ul.indexes', null, h('li', null, h('b', null, 'Indexes')), indexes.map(index => h('li', null,
         index.columns, index.origin === 'c' && h('span.muted', null, ` ${index.name}`), [
-          index.origin === 'pk' && 'key', index.unique && index.origin !== 'pk' && 'unique', index.partial && 'some rows'
+          index.origin === 'pk' && 'key', index.unique && index.origin !== 'pk' && 'unique', index.partial && 'partial'
         ].filter(Boolean).map(mark => h('span.mark', null, mark))))),
       near.length > 1 && drawing(schema, near, table.name),
       h('details', null, h('summary', null, 'CREATE statement'), h('pre', null, table.sql)))
@@ -178,7 +178,7 @@ function drawing({ keys }, tables, current) {
   const [width, height] = [columns.length * (box + gap) - gap + 2, tallest * (HEIGHT + ROOM) - ROOM + 2]
   const alone = tables.filter(table => !linked.includes(table))
   return h('div', null,
-    h('div.scroll.drawing', { tabindex: 0 }, svg('svg', { width, height, viewBox: `0 0 ${width} ${height}`, role: 'img', 'aria-label': 'Which table refers to which' },
+    h('div.scroll.drawing', { tabindex: 0 }, svg('svg', { width, height, viewBox: `0 0 ${width} ${height}`, role: 'img', 'aria-label': 'Foreign keys between tables' },
       svg('defs', {}, svg('marker', { id: 'tip', viewBox: '0 0 8 8', refX: 7, refY: 4, markerWidth: 8, markerHeight: 8, orient: 'auto' },
         svg('path', { d: 'M0 0 L8 4 L0 8 z', class: 'tip' }))),
       ...arrows.map(key => {

@@ -109,8 +109,8 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
      */
     public void checkCapacity() {
         if (answers.size() >= maxAnswers) {
-            throw new ReplicaException.Busy("busy: " + maxAnswers
-                    + " requests are under way at this node. Nothing was done; try again, or at another node.");
+            throw new ReplicaException.Busy("busy: this node is already handling " + maxAnswers
+                    + " requests. Nothing was done; retry, or use another node.");
         }
     }
 
@@ -144,7 +144,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
                 }
                 return false;
             } catch (RuntimeException e) {
-                log.warn("A client can't be watched any more", e);
+                log.warn("Failed to watch a client for disconnects", e);
                 return true;
             }
         });

@@ -86,8 +86,8 @@ public final class RequestMemory {
 
     private static ReplicaException busy() {
         return new ReplicaException.Busy(
-                "this node has as many long requests under way as its memory allows. Nothing was"
-                        + " done; try again, or use another node.");
+                "this node has no memory left for another large request. Nothing was done; try again,"
+                        + " or use another node.");
     }
 
     /** The memory that one request has claimed. Confined to its thread. */
@@ -113,8 +113,9 @@ public final class RequestMemory {
                 return;
             }
             if (total > bytes) {
-                throw new ReplicaException.Rejected("this request takes more memory than this node has for one. Nothing"
-                        + " was done; send less at once, or give the node a larger heap (-Xmx).");
+                throw new ReplicaException.Rejected(
+                        "this request needs more memory than the node allows per request. Nothing was done;"
+                                + " send less at once, or give the node a larger heap (-Xmx).");
             }
             try {
                 acquire(total - taken, taken > 0, deadline);

@@ -290,7 +290,7 @@ class AdminTests {
         refuse(0, "POST", "members", four.replace("\"nodeId\":3", "\"nodeId\":10000"), 400, "nodeId");
         refuse(0, "POST", "members", "{\"nodeId\":-1}", 400, "nodeId");
         refuse(0, "POST", "members", "{\"rpcAddress\":\"a:1\"}", 400, "nodeId is missing");
-        refuse(0, "POST", "members", "{\"nodeId\":3,\"rpc\":\"a:1\"}", 400, "'rpc' is not known");
+        refuse(0, "POST", "members", "{\"nodeId\":3,\"rpc\":\"a:1\"}", 400, "unknown field 'rpc'");
         for (String wrong : List.of("7", "\"host\"", "\"host:0\"", "\"a\\u0000:1\"", "\"" + "a".repeat(400) + ":1\"")) {
             refuse(0, "POST", "members", four.replace("\"" + rpc(3) + "\"", wrong), 400, "rpcAddress");
         }
@@ -342,7 +342,7 @@ class AdminTests {
         refuse(0, "POST", "leader", "{\"nodeId\":7}", 422, "no voter");
         refuse(0, "POST", "members", "{\"nodeId\":1}", 422, "already");
         refuse(0, "POST", "members", "{\"nodeId\":7}", 422, "lightraft.toml");
-        refuse(0, "DELETE", "members/x", "", 400, "not the index");
+        refuse(0, "DELETE", "members/x", "", 400, "not a valid node id");
         refuse(0, "POST", "members/" + leader + "/promote", "", 422, "already");
         refuse(0, "POST", "members/7/demote", "", 422, "not a member");
         refuse(0, "POST", "members/change", "{\"demote\":[0,1,2]}", 422, "would leave no voter");

@@ -73,7 +73,7 @@ class ConsoleSqlTests extends ConsoleCluster {
         browser.press("Run all");
         browser.see(".results", "1 row changed");
         browser.see(".results", "no such table: nowhere");
-        browser.see(".results", "The statement behind it was not run.");
+        browser.see(".results", "The following statement was not run.");
         browser.see(".wrong", "nowhere");
         assertThat(cluster.http(0).rows("SELECT n FROM steps")).containsExactly("1");
     }
@@ -83,7 +83,7 @@ class ConsoleSqlTests extends ConsoleCluster {
         cluster.http(0).run("DROP TABLE IF EXISTS given", "CREATE TABLE given(n)");
         browser.write("INSERT INTO given VALUES(:n);\nSELECT count(*) AS given FROM given;");
         browser.pressControlShiftEnter();
-        browser.see(".results", "Give the parameters their values");
+        browser.see(".results", "Enter the parameter values");
         assertThat(cluster.http(0).rows("SELECT n FROM given")).isEmpty();
         browser.see(".values input").sendKeys("7");
         browser.press("Run all");
@@ -234,7 +234,7 @@ class ConsoleSqlTests extends ConsoleCluster {
         run("INSERT INTO cancelled VALUES(1)", "1 row changed");
         run(NUMBERS.formatted(5_000_000_000L) + " SELECT count(*) FROM n");
         browser.press("Cancel");
-        browser.see(".results", "Cancelled, and the transaction with it.");
+        browser.see(".results", "The transaction was rolled back");
         run("INSERT INTO cancelled VALUES(2)", "1 row changed");
         assertThat(cluster.http(1).rows("SELECT n FROM cancelled")).containsExactly("2");
     }
@@ -245,7 +245,7 @@ class ConsoleSqlTests extends ConsoleCluster {
         cluster.stop(0);
         try {
             run("INSERT INTO late VALUES(1)", "this node does not answer");
-            browser.see(".results", "A write may have been done");
+            browser.see(".results", "A write may have been applied");
         } finally {
             cluster.start(0);
             cluster.awaitLeader();

@@ -82,8 +82,8 @@ class ConsoleTests extends ConsoleCluster {
         browser.see(".node .leads");
         browser.see("button[aria-label='Manage node " + next + "']").click();
         browser.see(".choices button").click();
-        browser.see("dialog", "hands over to it. Writes wait for a moment; none is lost.");
-        browser.press("Hand over");
+        browser.see("dialog", "transfers leadership");
+        browser.press("Transfer leadership");
         browser.see(".figures", "node " + next);
         browser.see(".events", "node " + next + " leads");
     }
@@ -140,7 +140,7 @@ class ConsoleTests extends ConsoleCluster {
             browser.see(".detail h1", "orphan");
             browser.see(".detail .problem", "no such table: main.gone");
             browser.press("beside");
-            browser.see(".detail", "There are none.");
+            browser.see(".detail", "No rows.");
 
             browser.evaluate("sessionStorage.removeItem('lightraft.sql')");
             page("sql");

@@ -477,7 +477,7 @@ class HranaTests {
                 .contains("see requests[0], whose type \\\"nix\\\" is not known. Nothing was done.");
         assertThat(http.post("/", "{\"statements\": [{\"q\": \"SELECT ?\", \"params\": 1}]}")
                         .text())
-                .contains("params have to be an array");
+                .contains("params must be an array");
     }
 
     @Test
@@ -498,7 +498,7 @@ class HranaTests {
             JsonNode answers = client.pipeline(0, Map.of("type", "execute", "stmt", statement), execute("SELECT 1"));
             assertThat(code(answers.get(0))).isEqualTo("ARGS_INVALID");
             assertThat(answers.get(0).get("error").get("message").asString())
-                    .contains(" is no value of type ")
+                    .contains(" is not a valid value of type ")
                     .hasSizeLessThan(250);
             result(answers.get(1));
         }

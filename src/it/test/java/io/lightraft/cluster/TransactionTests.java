@@ -116,7 +116,7 @@ class TransactionTests {
             a.ask("BEGIN");
             a.ask("CREATE " + made);
             assertThat(a.ask("COMMIT")).startsWith("OK\n");
-            assertThat(update(a, "0", 1)).contains("not run: it may rely on what line");
+            assertThat(update(a, "0", 1)).contains("not run: it may depend on the temporary objects of line");
             a.ask(".continue");
         }
         a.ask("BEGIN");
@@ -131,7 +131,7 @@ class TransactionTests {
         a.ask("BEGIN");
         update(a, "0", 1);
         a.type(".quit");
-        assertThat(a.rest()).contains("the transaction is rolled back");
+        assertThat(a.rest()).contains("the transaction was rolled back");
         assertThat(values(b)).isEqualTo("10,20");
     }
 
@@ -223,7 +223,7 @@ class TransactionTests {
         assertThat(a.ask("INSERT OR ROLLBACK INTO " + t + " VALUES(1, 1)"))
                 .contains("UNIQUE constraint failed", "the transaction was rolled back");
         assertThat(update(a, "12", 1)).contains("not run: its transaction was rolled back");
-        assertThat(a.ask("COMMIT")).contains("the transaction was rolled back, as line 8 had failed: UNIQUE");
+        assertThat(a.ask("COMMIT")).contains("the transaction was rolled back because line 8 failed: UNIQUE");
         assertThat(a.inTransaction).isFalse();
         assertThat(values(a)).isEqualTo("10,20");
     }
@@ -285,7 +285,7 @@ class TransactionTests {
         a.ask("BEGIN; DELETE FROM " + t + "; SELECT 1 FROM nowhere; DELETE FROM missing");
         assertThat(a.prompt).isEqualTo("lightraft=!# ");
         assertThat(values(a)).isEmpty();
-        assertThat(a.ask("COMMIT")).contains("rolled back, as line 6 had failed: no such table: nowhere (line 8)");
+        assertThat(a.ask("COMMIT")).contains("rolled back because line 6 failed: no such table: nowhere (line 8)");
         assertThat(a.prompt).isEqualTo("lightraft=# ");
         assertThat(values(b)).isEqualTo("1,1");
     }
@@ -375,7 +375,7 @@ class TransactionTests {
         assertThat(update(a, "98", 1)).contains("the transaction was rolled back: the leader");
         assertThat(a.ask("COMMIT")).contains("the transaction was rolled back");
         assertThat(values(b)).isEqualTo("10,20");
-        assertThat(update(a, "42", 1)).contains("not run: it may rely on the write of line 6");
+        assertThat(update(a, "42", 1)).contains("not run: it may depend on the write in line 6");
         a.ask(".continue");
         a.ask("BEGIN");
         assertThat(update(a, "42", 1)).isEqualTo("1 row affected\n");

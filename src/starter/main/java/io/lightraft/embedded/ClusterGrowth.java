@@ -144,7 +144,7 @@ final class ClusterGrowth implements AutoCloseable {
             NodeAddresses where = new NodeAddresses(
                     wanted.nodeId(), wanted.clientAddress(), wanted.rpcAddress(), wanted.httpAddress());
             replica.changeMembers(MemberRequest.add(where), TIMEOUT).get();
-            log.info("node {} at {} belongs to the cluster now", wanted.nodeId(), wanted.rpcAddress());
+            log.info("added node {} at {} to the cluster", wanted.nodeId(), wanted.rpcAddress());
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             log.info("node {} can't be added yet: {}", wanted.nodeId(), cause.getMessage());

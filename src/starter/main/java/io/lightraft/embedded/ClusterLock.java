@@ -145,7 +145,7 @@ final class ClusterLock {
                 Thread.sleep(POLL_MILLIS); // other threads of this instance need the same lock anyway
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new StartupException("interrupted while node " + before + " changed the schema");
+                throw new StartupException("interrupted while waiting for node " + before + " to change the schema");
             }
             if (System.nanoTime() - written > TimeUnit.MILLISECONDS.toNanos(beatMillis)) {
                 if (!before.equals(told)) {

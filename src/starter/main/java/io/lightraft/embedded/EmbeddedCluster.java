@@ -42,8 +42,7 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
         String node = properties.node() == null || properties.node().isBlank() ? null : properties.node();
         if (alone && node != null && !node.equals("0")) {
             throw new StartupException(
-                    "lightraft.node is " + node + ", but there is no lightraft.nodes, the list that it"
-                            + " is a place in. This instance would have a database of its own");
+                    "lightraft.node is set to " + node + ", but lightraft.nodes is not set. Set both or neither");
         }
         int own = alone ? 0 : index(node, addresses, ThisMachine.find());
         checkSecret(properties, addresses);
@@ -94,7 +93,8 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
                 throw new StartupException("lightraft.nodes: \"" + node + "\" " + e.getMessage());
             }
             if (!seen.add(HostPort.canonical(node.strip()))) {
-                throw new StartupException("lightraft.nodes has " + node + " twice; each instance has its own");
+                throw new StartupException(
+                        "lightraft.nodes lists " + node + " twice. Each instance needs its own address");
             }
         }
         return addresses;
@@ -105,7 +105,8 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
         if (node != null && node.matches("\\d{1,9}")) {
             int index = Integer.parseInt(node);
             if (index >= addresses.size()) {
-                throw new StartupException("lightraft.node is " + index + ", which counts from 0, but " + known);
+                throw new StartupException(
+                        "lightraft.node is " + index + ", which is out of range (it counts from 0): " + known);
             }
             return index;
         }
@@ -114,19 +115,19 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
                 .filter(address -> wanted.isCalled(address.host()))
                 .toList();
         if (named.size() != 1) {
-            throw new StartupException("which node is this? " + (named.isEmpty() ? "None" : "More than one")
-                    + " is called " + wanted.name() + ", and " + known
-                    + ". Set lightraft.node to its place in the list,"
-                    + " from 0");
+            throw new StartupException("can't determine which entry of lightraft.nodes is this instance. "
+                    + (named.isEmpty() ? "None" : "More than one") + " is named " + wanted.name() + ", and " + known
+                    + ". Set lightraft.node to this instance's index in the list, starting at 0");
         }
         return addresses.indexOf(named.get(0));
     }
 
     private static void checkSecret(LightraftProperties properties, List<HostPort> addresses) {
         if (properties.secretFile() == null && !addresses.stream().allMatch(HostPort::isLoopback)) {
-            throw new StartupException("other machines can reach the ports of lightraft.nodes, and whoever does so can"
-                    + " change all data. Put a long secret into a file, the same for all instances, and name it:"
-                    + " lightraft.secret-file=/path/to/secret");
+            throw new StartupException(
+                    "a secret is required: other machines can reach the ports of lightraft.nodes, and could"
+                            + " change all data. Put the same long secret into a file on every instance, and set"
+                            + " lightraft.secret-file=/path/to/secret");
         }
     }
 
@@ -141,7 +142,7 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
 
     private static HostPort port(LightraftProperties properties, @Nullable Integer port, String name) {
         if (port != null && (port < 0 || port > MAX_PORT)) {
-            throw new StartupException(name + " is " + port + ", but ports go from 1 to " + MAX_PORT);
+            throw new StartupException(name + " is " + port + ", but a port must be between 1 and " + MAX_PORT);
         }
         boolean open = port != null && properties.adminPasswordFile() != null;
         return new HostPort(open ? ALL_ADDRESSES : LOOPBACK, port == null ? 0 : port);

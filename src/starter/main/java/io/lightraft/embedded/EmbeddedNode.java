@@ -193,8 +193,8 @@ public final class EmbeddedNode implements AutoCloseable {
             }
             ReplicaStatus now = status();
             if (deadline.hasPassed() || now == null || now.failure() != null) {
-                throw new StartupException("there is no cluster to work with after " + startTimeout.toSeconds() + " s: "
-                        + impediment + ". lightraft.start-timeout sets how long to wait");
+                throw new StartupException("the cluster is not available after " + startTimeout.toSeconds() + " s: "
+                        + impediment + ". To wait longer, raise lightraft.start-timeout");
             }
             log.info("waiting for the cluster: {}", impediment);
         }
@@ -261,8 +261,9 @@ public final class EmbeddedNode implements AutoCloseable {
     public void add(int nodeId, Duration timeout) {
         NodeId added = NodeId.of(nodeId);
         if (members.stream().noneMatch(member -> member.nodeId().equals(added))) {
-            throw new ReplicaException.Rejected("lightraft.nodes has no node " + nodeId + ", which counts from 0, but "
-                    + members.stream().map(Member::rpcAddress).toList());
+            throw new ReplicaException.Rejected(
+                    "lightraft.nodes has no node " + nodeId + " (it counts from 0). It lists "
+                            + members.stream().map(Member::rpcAddress).toList());
         }
         leaderCalls.run(LeaderCalls.Kind.ADD, added, timeout);
         register(ClusterGrowth.REMOVED + added, null, timeout);

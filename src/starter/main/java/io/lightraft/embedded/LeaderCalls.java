@@ -76,7 +76,7 @@ final class LeaderCalls {
         NodeId leader = status.leaderId();
         if (leader == null) {
             throw new ReplicaException.NoLeader(
-                    "no leader is known. Nothing was done; ask again when a majority of the voters runs.");
+                    "no leader is known. Nothing was done; retry when a majority of the voters is running.");
         }
         Answer answer = leader.equals(status.nodeId())
                 ? runHere(replica, kind, nodeId, timeout)
@@ -95,8 +95,8 @@ final class LeaderCalls {
             return json.readValue(answer, Answer.class);
         } catch (IOException e) {
             return new Answer(
-                    "node " + leader + ", which leads, gave no answer: " + e.getMessage()
-                            + ". Look whether it was done before you ask again.",
+                    "the leader, node " + leader + ", did not answer: " + e.getMessage()
+                            + ". Check whether the change was applied before retrying.",
                     true);
         }
     }
@@ -112,7 +112,7 @@ final class LeaderCalls {
         Replica<?> replica = node.part(Replica.class);
         return json.writeValueAsBytes(
                 replica == null
-                        ? Answer.notDone("the leader is stopping. Nothing was done; ask again.")
+                        ? Answer.notDone("the leader is stopping. Nothing was done; retry.")
                         : runHere(replica, call.kind, call.nodeId, Duration.ofMillis(call.timeoutMillis)));
     }
 
@@ -131,7 +131,7 @@ final class LeaderCalls {
             return new Answer(message, cause instanceof ReplicaException.OutcomeUnknown);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Answer("interrupted. Look whether it was done before you ask again.", true);
+            return new Answer("interrupted. Check whether the change was applied before retrying.", true);
         }
     }
 }

@@ -78,7 +78,7 @@ final class NodeReadiness {
         String why = status.impediment() != null
                 ? status.impediment()
                 : status.leaderId() == null
-                        ? "node " + status.nodeId() + " knows no leader"
+                        ? "node " + status.nodeId() + " has no leader"
                         : "node " + status.nodeId() + " has not caught up yet";
         return missing.isEmpty() ? why : why + " (not reachable: " + String.join(", ", missing) + ")";
     }

@@ -85,7 +85,7 @@ final class SchemaChangeLock implements BeanPostProcessor {
         if (!db.queryForList(isThere, String.class, liquibaseLock).isEmpty()
                 && !db.queryForList("SELECT ID FROM " + table + " WHERE LOCKED").isEmpty()) {
             db.update("UPDATE " + table + " SET LOCKED = 0, LOCKGRANTED = NULL, LOCKEDBY = NULL");
-            log.warn("released Liquibase's lock: the instance that held it ended in the middle of its changes");
+            log.warn("released Liquibase's lock, because the instance that held it stopped during a" + " migration");
         }
     }
 

@@ -53,12 +53,13 @@ final class UpgradeDelay implements IntPredicate {
         try {
             registrar.register(PREFIX + version, Long.toString(System.currentTimeMillis()), TIMEOUT);
             log.info(
-                    "all instances know version {} of what entries mean. It comes into force in {} days, or at once with"
-                            + " lightraft.upgrade-after=0; the release before can't read the data then",
+                    "all instances support version {} of the replication rules. It takes effect in {} days,"
+                            + " or immediately with lightraft.upgrade-after=0; after that the previous release can't"
+                            + " read the data",
                     version,
                     delay.toDays());
         } catch (RuntimeException e) {
-            log.debug("the leader will look again", e);
+            log.debug("failed to record the upgrade time; the leader will retry", e);
         } finally {
             writing.set(false);
         }

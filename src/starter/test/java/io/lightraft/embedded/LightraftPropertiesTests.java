@@ -74,7 +74,7 @@ class LightraftPropertiesTests {
                 "lightraft.node is 2", Map.of("lightraft.nodes", "localhost:1,localhost:2", "lightraft.node", "2"));
         assertRefused("Set lightraft.node", Map.of("lightraft.nodes", "a:1,b:1", "lightraft.node", "c"));
         assertRefused("lightraft.secret-file", Map.of("lightraft.nodes", "a:1,b:1", "lightraft.node", "0"));
-        assertRefused("there is no lightraft.nodes", Map.of("lightraft.node", "1"));
+        assertRefused("lightraft.nodes is not set", Map.of("lightraft.node", "1"));
         assertRefused("lightraft.http-port is 99999", Map.of("lightraft.http-port", "99999"));
         assertRefused("lightraft.nc-port is -1", Map.of("lightraft.nc-port", "-1"));
     }

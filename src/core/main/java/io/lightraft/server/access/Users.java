@@ -241,11 +241,11 @@ public final class Users {
     public void save(String name, UserRole role, @Nullable String password, Limits limits, Duration timeout) {
         if (!NAME.matcher(name).matches()) {
             throw new ReplicaException.Rejected(
-                    "a name has 1 to 64 letters, digits, dots, @, - and _. Nothing was changed.");
+                    "invalid user name: use 1 to 64 letters, digits, dots, @, - and _. Nothing was changed.");
         }
         int bytes = password == null ? MIN_PASSWORD : password.getBytes(StandardCharsets.UTF_8).length;
         if (bytes < MIN_PASSWORD || bytes > MAX_PASSWORD_BYTES) {
-            throw new ReplicaException.Rejected("a password has " + MIN_PASSWORD + " to " + MAX_PASSWORD_BYTES
+            throw new ReplicaException.Rejected("a password must have " + MIN_PASSWORD + " to " + MAX_PASSWORD_BYTES
                     + " bytes, but this one has " + bytes + ". Nothing was changed.");
         }
         checkNotFirst(name);
@@ -333,9 +333,10 @@ public final class Users {
 
     private void checkNotFirst(String name) {
         if (firstPassword != null && name.equals(FIRST)) {
-            throw new ReplicaException.Rejected(FIRST + " is the user whose password is in the file of "
-                    + HowTo.NAME_PASSWORD + ", on every node. Nothing was changed: the file counts from a node's next"
-                    + " start; for tokens and limits make another user.");
+            throw new ReplicaException.Rejected(
+                    FIRST + " is the built-in user, whose password is read from " + HowTo.NAME_PASSWORD
+                            + " when a node starts. Nothing was changed; edit that file on every node, or create"
+                            + " another user for tokens and limits.");
         }
     }
 
@@ -346,8 +347,9 @@ public final class Users {
                         .anyMatch(user -> !user.getKey().equals(without)
                                 && user.getValue().role() == UserRole.ADMIN);
         if (!stays) {
-            throw new ReplicaException.Rejected("there would be no admin, so nobody could manage the users. Nothing was"
-                    + " changed; make another admin first.");
+            throw new ReplicaException.Rejected(
+                    "this change would leave no admin to manage the users. Nothing was changed; create"
+                            + " another admin first.");
         }
     }
 }

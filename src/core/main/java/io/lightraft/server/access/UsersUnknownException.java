@@ -5,8 +5,8 @@ public final class UsersUnknownException extends RuntimeException {
 
     UsersUnknownException() {
         super(
-                "this node has no data yet, and knows no user but " + Users.FIRST
-                        + ". Ask another node, or wait until this one has joined.",
+                "this node has no data yet, so only the user " + Users.FIRST
+                        + " can log in. Use another node, or wait until this one has joined.",
                 null,
                 false,
                 false);

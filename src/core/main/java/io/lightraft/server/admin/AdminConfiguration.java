@@ -66,7 +66,7 @@ public class AdminConfiguration {
         return router.route(path("/admin").or(path("/admin/**")), request -> {
                     throw new ResponseStatusException(
                             HttpStatus.NOT_FOUND,
-                            "there is no " + request.method() + " " + request.path() + ". There are: "
+                            "there is no " + request.method() + " " + request.path() + ". Available calls: "
                                     + routes.stream().map(AdminRoute::toString).collect(Collectors.joining(", "))
                                     + ".");
                 })

@@ -59,7 +59,7 @@ record AdminRequest(ServerRequest request) {
         String text = request.pathVariable("id");
         if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > MAX_NODE_ID) {
             throw Problem.badRequest(
-                    "'" + text + "' is not the index of a node, a number from 0 to " + MAX_NODE_ID + ".");
+                    "'" + text + "' is not a valid node id. Use a number from 0 to " + MAX_NODE_ID + ".");
         }
         return NodeId.of(Integer.parseInt(text));
     }
@@ -82,7 +82,7 @@ record AdminRequest(ServerRequest request) {
         } catch (JacksonException e) {
             throw Problem.badRequest("the body is not JSON" + JsonErrors.positionAndCause(e));
         }
-        throw Problem.badRequest("the body must be a JSON object, as {\"nodeId\":1}.");
+        throw Problem.badRequest("the body must be a JSON object, such as {\"nodeId\":1}.");
     }
 
     /** Returns the node id in the body, which must have no other field. */

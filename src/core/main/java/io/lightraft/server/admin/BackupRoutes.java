@@ -39,7 +39,8 @@ final class BackupRoutes {
     private ContinuousBackup configured() {
         if (backup == null) {
             throw new ResponseStatusException(
-                    HttpStatus.NOT_FOUND, "this node makes no backup: its lightraft.toml has no block [backup].");
+                    HttpStatus.NOT_FOUND,
+                    "continuous backup is not configured on this node. Add a [backup] section to" + " lightraft.toml.");
         }
         return backup;
     }
@@ -49,7 +50,8 @@ final class BackupRoutes {
         if (status == null) {
             throw new ResponseStatusException(
                     HttpStatus.SERVICE_UNAVAILABLE,
-                    "no leader has told this node of the backup yet. Ask again in a second, or another node.");
+                    "this node has not received the backup status from the leader yet. Retry in a second,"
+                            + " or use another node.");
         }
         return status;
     }

@@ -53,7 +53,8 @@ final class ClusterRoutes {
     static void refuseToken(@Nullable String authorization) {
         if (authorization != null && !authorization.regionMatches(true, 0, "Basic ", 0, "Basic ".length())) {
             throw new ResponseStatusException(
-                    HttpStatus.FORBIDDEN, "Log in with a name and a password: a token gives no other one.");
+                    HttpStatus.FORBIDDEN,
+                    "A token can't be used to get another token. Log in with a name and a password.");
         }
     }
 }

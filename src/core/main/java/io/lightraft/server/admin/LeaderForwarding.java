@@ -47,7 +47,7 @@ final class LeaderForwarding {
         int hops = hops(request);
         String leader = leaderAddress(now);
         if (hops >= MAX_HOPS) {
-            throw unavailable("the leader is changing. Nothing was done; ask again.");
+            throw unavailable("the leader is changing. Nothing was done; retry.");
         }
         byte[] body = new AdminRequest(request).body();
         try {
@@ -69,7 +69,7 @@ final class LeaderForwarding {
         } catch (IOException e) {
             throw new ResponseStatusException(
                     HttpStatus.BAD_GATEWAY,
-                    "the leader at " + leader + " gave no answer. See GET /admin/members before you ask again.");
+                    "the leader at " + leader + " did not answer. Check GET /admin/members before retrying.");
         }
     }
 
@@ -88,7 +88,7 @@ final class LeaderForwarding {
                 .findFirst()
                 .orElseThrow(() -> unavailable(
                         now.impediment() == null
-                                ? "no leader is known. Nothing was done; ask again when a majority of the voters runs."
+                                ? "no leader is known. Nothing was done; retry when a majority of the voters is running."
                                 : now.impediment() + "."));
     }
 

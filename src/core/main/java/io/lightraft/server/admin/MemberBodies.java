@@ -23,8 +23,9 @@ final class MemberBodies {
         refuseUnknown(json, List.of("nodeId", "clientAddress", "rpcAddress", "httpAddress"));
         JsonNode id = json.get("nodeId");
         if (id == null) {
-            throw Problem.badRequest("nodeId is missing. The body must be {\"nodeId\":N}, with the index of a node, and"
-                    + " its addresses where lightraft.toml does not say them.");
+            throw Problem.badRequest(
+                    "nodeId is missing. Send {\"nodeId\":N}, and the node's addresses if lightraft.toml"
+                            + " does not list them.");
         }
         return new NodeAddresses(
                 AdminRequest.nodeId(id),
@@ -39,8 +40,8 @@ final class MemberBodies {
             return null;
         }
         if (!value.isString() || value.asString().length() > MAX_ADDRESS_LENGTH) {
-            throw Problem.badRequest(
-                    field + " must be a text of at most " + MAX_ADDRESS_LENGTH + " characters, as \"host:port\".");
+            throw Problem.badRequest(field + " must be a string of at most " + MAX_ADDRESS_LENGTH
+                    + " characters, in the form \"host:port\".");
         }
         String text = value.asString();
         try {
@@ -85,7 +86,8 @@ final class MemberBodies {
     private static void refuseUnknown(JsonNode json, List<String> known) {
         for (String name : json.propertyNames()) {
             if (!known.contains(name)) {
-                throw Problem.badRequest("'" + name + "' is not known; there are " + String.join(", ", known) + ".");
+                throw Problem.badRequest(
+                        "unknown field '" + name + "'. Valid fields: " + String.join(", ", known) + ".");
             }
         }
     }

@@ -56,7 +56,8 @@ final class Problem {
             status = HttpStatus.SERVICE_UNAVAILABLE;
         } else if (failure instanceof TimeoutException) {
             status = HttpStatus.GATEWAY_TIMEOUT;
-            detail = "it was not done in time, and may still be. Look first.";
+            detail = "the operation timed out, and may still take effect. Check whether it was applied"
+                    + " before retrying.";
         } else if (failure instanceof InterruptedException) {
             status = HttpStatus.SERVICE_UNAVAILABLE;
             detail = "this node is stopping. Use another node.";

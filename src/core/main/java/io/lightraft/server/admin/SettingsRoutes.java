@@ -49,8 +49,8 @@ final class SettingsRoutes {
             }
         }
         if (changes.isEmpty()) {
-            throw Problem.badRequest(
-                    "the body names no setting. Send what is to change, as {\"statementBytes\":1000000}.");
+            throw Problem.badRequest("the body names no setting. Send the settings to change, such as"
+                    + " {\"statementBytes\":1000000}.");
         }
         return changes;
     }

@@ -62,8 +62,8 @@ final class SkipRoutes {
         boolean isList = missing.isMissingNode() || missing.isArray();
         if (!index.isIntegralNumber() || !isList || body.size() > (missing.isMissingNode() ? 1 : 2)) {
             throw Problem.badRequest(
-                    "the body must be {\"index\":N,\"missing\":[nodeId, …]}, with the index of the entry and"
-                            + " the nodes that can't answer any more.");
+                    "the body must be {\"index\":N,\"missing\":[nodeId, …]}, with the index of the entry"
+                            + " and the nodes that are permanently lost.");
         }
         List<NodeId> nodes = missing.valueStream().map(AdminRequest::nodeId).toList();
         replica.skip(index.asLong(), nodes, request.timeoutOr(DEFAULT_TIMEOUT)).get();

@@ -64,7 +64,8 @@ final class UserRoutes {
     private Object save(AdminRequest request) throws IOException {
         JsonNode json = request.json();
         if (!Set.of("name", "role", "password", "workMs", "statements").containsAll(json.propertyNames())) {
-            throw Problem.badRequest("the body may have name, role, password, workMs and statements.");
+            throw Problem.badRequest(
+                    "the body has an unknown field. Valid fields: name, role, password, workMs and" + " statements.");
         }
         String name = text(json, "name");
         String role = text(json, "role");
@@ -79,7 +80,7 @@ final class UserRoutes {
     private static @Nullable String text(JsonNode json, String name) {
         JsonNode value = json.get(name);
         if (value != null && !value.isString()) {
-            throw Problem.badRequest(name + " must be a text.");
+            throw Problem.badRequest(name + " must be a string.");
         }
         return value == null ? null : value.asString();
     }

@@ -28,9 +28,9 @@ record ClusterSummary(State state, String words, @Nullable Leader leader) {
     static ClusterSummary of(List<Node> nodes, @Nullable NodeReport own) {
         if (nodes.isEmpty()) {
             String why = own == null || own.problems().isEmpty()
-                    ? "it belongs to no cluster yet"
+                    ? "it has not joined a cluster yet"
                     : own.problems().get(0);
-            return new ClusterSummary(State.DOWN, "This node does not serve: " + why + ".", null);
+            return new ClusterSummary(State.DOWN, "This node is not serving requests: " + why + ".", null);
         }
         long voters = nodes.stream().filter(Node::votes).count();
         long present =
@@ -82,9 +82,9 @@ record ClusterSummary(State state, String words, @Nullable Leader leader) {
                 .map(Node::report)
                 .filter(report -> report != null && report.isDown())
                 .map(report -> name(report.nodeId())
-                        + (report.problems().isEmpty() ? " does not serve" : " says: " + firstProblem(report)))
+                        + (report.problems().isEmpty() ? " is not serving requests" : " says: " + firstProblem(report)))
                 .findFirst()
-                .orElse("an election is under way");
+                .orElse("an election is in progress");
     }
 
     private static List<String> troubles(List<Node> nodes, Leader leader) {
@@ -94,8 +94,8 @@ record ClusterSummary(State state, String words, @Nullable Leader leader) {
             NodeReport report = node.report();
             String name = name(node.nodeId());
             if (report == null) {
-                troubles.add(
-                        name + (node.connected() ? " is connected, but does not tell how it is" : " does not answer"));
+                troubles.add(name
+                        + (node.connected() ? " is connected, but does not report its status" : " does not answer"));
             } else if (node.behind() > 0) {
                 troubles.add(String.format(
                         Locale.ROOT,

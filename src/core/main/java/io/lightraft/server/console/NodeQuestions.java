@@ -49,7 +49,7 @@ public final class NodeQuestions {
             return json.writeValueAsBytes(
                     answer(json.readValue(request, Request.class).question()));
         } catch (RuntimeException e) {
-            throw new IOException("this release has no answer: " + e.getMessage(), e);
+            throw new IOException("this release can't answer the status request: " + e.getMessage(), e);
         }
     }
 
@@ -69,7 +69,7 @@ public final class NodeQuestions {
         try {
             return json.readValue(answer, type);
         } catch (RuntimeException e) {
-            throw new IOException("no answer that this release knows: " + e.getMessage(), e);
+            throw new IOException("this release can't parse the other node's status: " + e.getMessage(), e);
         }
     }
 }

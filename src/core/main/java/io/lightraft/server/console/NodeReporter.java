@@ -71,7 +71,7 @@ public final class NodeReporter {
     public NodeReport report() throws IOException {
         try {
             if (!making.tryAcquire(REPORT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new IOException("the last report isn't there yet");
+                throw new IOException("the previous status report is still in progress");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -124,7 +124,7 @@ public final class NodeReporter {
         Long daysLeft = known.certificateDaysLeft();
         if (daysLeft != null && daysLeft < CERTIFICATE_WARNING_DAYS) {
             problems.add(
-                    daysLeft < 0 ? "the certificate has run out" : "the certificate runs out in " + daysLeft + " days");
+                    daysLeft < 0 ? "the certificate has expired" : "the certificate expires in " + daysLeft + " days");
         }
         return problems;
     }

@@ -159,7 +159,8 @@ final class BatchRun implements Condition.Progress {
                     index,
                     thrown instanceof RuntimeException e
                             ? stream.error(e)
-                            : HranaError.unknown("outcome unknown: " + thrown.getMessage() + ". Look what was done."));
+                            : HranaError.unknown("outcome unknown: " + thrown.getMessage()
+                                    + ". Check what was applied before retrying."));
             return true;
         }
     }

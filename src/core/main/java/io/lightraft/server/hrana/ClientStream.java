@@ -156,8 +156,9 @@ public final class ClientStream {
         if (text == null || id != null && sql != null) {
             throw new HranaException(
                     id == null
-                            ? "there is neither sql nor sql_id. Give one of them."
-                            : "there is no text with the sql_id " + id + ", or sql as well. Store it first.",
+                            ? "the statement has neither sql nor sql_id. Send one of them."
+                            : "sql_id " + id
+                                    + " is unknown, or was sent together with sql. Use store_sql first, and send only sql_id.",
                     "SQL_NOT_FOUND");
         }
         return text;
@@ -181,7 +182,7 @@ public final class ClientStream {
         try {
             return stmt.statement(sql);
         } catch (IllegalArgumentException e) {
-            throw new HranaException("the values can't be bound: " + e.getMessage(), "ARGS_INVALID");
+            throw new HranaException("the parameters can't be bound: " + e.getMessage(), "ARGS_INVALID");
         }
     }
 
@@ -195,9 +196,9 @@ public final class ClientStream {
         if (parsed.size() != 1) {
             throw new HranaException(
                     parsed.isEmpty()
-                            ? "there is no statement in the text"
-                            : "there are " + parsed.size()
-                                    + " statements in the text. Send a sequence, or one at a time.",
+                            ? "the SQL text contains no statement"
+                            : "the SQL text contains " + parsed.size()
+                                    + " statements. Send a sequence request, or one statement at a time.",
                     parsed.isEmpty() ? "SQL_NO_STATEMENT" : "SQL_MANY_STATEMENTS");
         }
         return parsed.get(0);

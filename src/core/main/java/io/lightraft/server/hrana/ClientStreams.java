@@ -137,8 +137,9 @@ final class ClientStreams implements AutoCloseable {
 
     static HranaException expired() {
         return new HranaException(
-                "this connection's stream is over: its node was restarted, nobody used it for an hour, or its baton was"
-                        + " used before. Nothing was done; try again, a transaction from its beginning.",
+                "this connection's stream has expired: its node was restarted, it was idle for an hour,"
+                        + " or its baton was already used. Nothing was done; try again, and restart any open"
+                        + " transaction.",
                 "STREAM_EXPIRED");
     }
 

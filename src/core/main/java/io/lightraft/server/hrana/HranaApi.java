@@ -45,7 +45,7 @@ public final class HranaApi implements AutoCloseable {
         String version = HranaApi.class.getPackage().getImplementationVersion();
         HttpRequestHandler spoken = text("Hrana over HTTP, in JSON");
         HttpRequestHandler welcome =
-                text("This is a node of Lightraft: SQLite, replicated. GET /openapi.yaml describes what it answers.\n");
+                text("This is a node of Lightraft: SQLite, replicated. GET /openapi.yaml describes its" + " API.\n");
         routes = List.of(
                 new Route("/v2", UserRole.ANYBODY, spoken),
                 new Route("/v3", UserRole.ANYBODY, spoken),

@@ -77,7 +77,7 @@ public record HranaError(
             return new HranaError(message, "IDEMPOTENCY_KEY_REUSED");
         }
         log.error("A statement failed unexpectedly", failure);
-        return unknown("outcome unknown: this node failed at the statement. Its log says why.");
+        return unknown("outcome unknown: internal error while running the statement. See the node's log.");
     }
 
     void writeTo(JsonGenerator json) {

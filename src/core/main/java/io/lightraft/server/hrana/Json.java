@@ -91,7 +91,7 @@ final class Json {
                                     ? "the body is nested more than "
                                             + FACTORY.streamReadConstraints().getMaxNestingDepth()
                                             + " deep, or has a number or a name that is too long"
-                                    : "the body is no request of Hrana's" + place(e));
+                                    : "the body is not a valid Hrana request" + place(e));
         }
     }
 

@@ -43,9 +43,9 @@ record RequestOptions(ReadOptions reading, boolean driver) {
             return new RequestOptions(reading, driver);
         } catch (IllegalArgumentException e) {
             throw new HranaException(
-                    "the request has ?timeout=" + timeout + "&level=" + level
-                            + ". A timeout is a time such as 2500ms or 2s,"
-                            + " a level one of none, weak, auto, linearizable, strong.",
+                    "invalid ?timeout=" + timeout + "&level=" + level
+                            + ". timeout must be a duration such as 2500ms or 2s, and level one of none, weak, auto,"
+                            + " linearizable, strong.",
                     "ARGS_INVALID");
         }
     }

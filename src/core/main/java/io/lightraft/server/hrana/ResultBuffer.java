@@ -79,8 +79,8 @@ final class ResultBuffer implements StepSink {
     @Override
     public void failed(int ofStep, HranaError error) throws IOException {
         if (columns == null) {
-            log.warn("A long result was cut off, as its statement failed: {}", error.message());
-            throw new IOException("a result failed behind rows that have left");
+            log.warn("A large result was truncated because its statement failed: {}", error.message());
+            throw new IOException("Statement failed after rows were sent");
         }
         next.failed(ofStep, error);
     }

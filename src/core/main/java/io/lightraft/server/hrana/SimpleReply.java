@@ -34,7 +34,8 @@ final class SimpleReply implements ReplyWriter, StepSink {
         for (SimpleStatement statement : body.statements()) {
             if (!TransactionControl.parse(statement.q()).isNone()) {
                 throw new HranaException(
-                        "each request is a transaction of its own here. Nothing was done; leave out " + statement.q(),
+                        "this endpoint runs each request as its own transaction. Nothing was done; remove "
+                                + statement.q(),
                         "BLOCKED");
             }
             steps.add(new Step(new Condition.Ok(steps.size() - 1), statement.stmt()));

@@ -153,7 +153,7 @@ final class StreamHandler implements HttpRequestHandler {
             if (stream.session.isInTransaction()
                     && System.nanoTime() - startNanos > PATIENT_NANOS
                     && clients.isGone(request)) {
-                throw new IOException("the client has gone, and its transaction would keep others from writing");
+                throw new IOException("the client disconnected, and its open transaction would block other writers");
             }
             if (!closes || body.closesStatement() && stream.isInTransaction()) {
                 streams.keep(nextBaton, stream);

@@ -64,18 +64,19 @@ public final class BrowserGuard {
         if (!isKnown(host)) {
             return refuse(
                     response,
-                    "this node is not known as \"" + host + "\". If it is yours, add that to allowedHosts in the [http]"
-                            + " block of lightraft.toml, or use an address.");
+                    "the host name \"" + host
+                            + "\" is not allowed. Add it to allowedHosts in the [http] block of lightraft.toml, or"
+                            + " use an IP address.");
         } else if (origin == null) {
             return !"no-cors".equals(request.getHeader("Sec-Fetch-Mode"))
                     || "same-origin".equals(request.getHeader("Sec-Fetch-Site"))
-                    || refuse(response, "web pages can't embed what this node answers.");
+                    || refuse(response, "web pages are not allowed to embed this node's responses.");
         } else if (isOwn(origin, request)) {
             return true;
         } else if (allowed.checkOrigin(origin) == null) {
             return refuse(
                     response,
-                    "web pages of " + origin + " may not use this database. If they are yours, add \"" + origin
+                    "requests from the origin " + origin + " are not allowed. To allow them, add \"" + origin
                             + "\" to allowedOrigins in the [http] block of lightraft.toml.");
         }
         return cors.processRequest(allowed, request, response);

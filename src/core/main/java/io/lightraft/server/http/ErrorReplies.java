@@ -51,30 +51,33 @@ final class ErrorReplies extends ErrorReportValve {
             response.finishResponse();
         } catch (IOException | IllegalStateException e) {
             // The client has gone.
-            container.getLogger().debug("an error could not be told", e);
+            container.getLogger().debug("failed to send an error response", e);
         }
     }
 
     private static String detail(int status, Request request) {
         return switch (status) {
             case 400 ->
-                "the request is not valid HTTP: a bad request line, path or header, more than 64 KB of them, or a body"
-                        + " that ends too early. Check the escapes in the URL, and send what is long in the body. A"
-                        + " host's name has no _ in it; use another one, or an address.";
-            case 404 -> "there is nothing at this path. GET /admin tells the calls of the administration.";
-            case 405 -> "this path does not take " + request.getMethod() + ". The header Allow tells what it takes.";
-            case 406 -> "there is no answer in a form that the request accepts. Accept application/json.";
-            case 408 -> "the request did not arrive in time. Send it again.";
+                "the request is not valid HTTP: the request line, path or a header is malformed, the"
+                        + " headers exceed 64 KB, or the body is incomplete. Check the escapes in the URL, and"
+                        + " send long SQL in the body. If the host name contains _, use another name or an IP"
+                        + " address.";
+            case 404 -> "path not found. GET /admin lists the admin calls.";
+            case 405 ->
+                "method " + request.getMethod()
+                        + " is not allowed for this path. The Allow header lists the supported methods.";
+            case 406 -> "the Accept header allows no supported format. Accept application/json.";
+            case 408 -> "timed out while reading the request. Send it again.";
             case 413 -> "the body is too long. Send fewer statements at once.";
-            case 414, 431 -> "the head of the request is too long. Send what is long in the body.";
-            case 415 -> "the body has a type that is not taken here. Send application/json.";
-            case 501 -> "the request uses a part of HTTP that is not known here. Send the body as it is.";
+            case 414, 431 -> "request headers too large. Send long SQL in the body.";
+            case 415 -> "unsupported Content-Type. Send application/json.";
+            case 501 -> "the request uses an unsupported HTTP feature. Send the body without a transfer" + " encoding.";
             case 503 -> "this node is stopping, or not started yet. Use another node.";
-            case 505 -> "the request has another version of HTTP. Use HTTP/1.1.";
+            case 505 -> "unsupported HTTP version. Use HTTP/1.1.";
             default ->
                 status < 500
-                        ? "the request can't be answered. Check it."
-                        : "the node failed at this request. Its log says why.";
+                        ? "invalid request. Check its method, URL and headers."
+                        : "internal error. See the node's log.";
         };
     }
 }

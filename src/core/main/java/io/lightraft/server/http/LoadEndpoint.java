@@ -96,7 +96,7 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
             characters += escaped.length() + 1;
             if (characters > MAX_HEADER_CHARS) {
                 first.add(JSON.writeValueAsString(
-                        (notes.size() - first.size()) + " more, which are in the log of the node that was asked"));
+                        (notes.size() - first.size()) + " more; see the log of the node that received the request"));
                 break;
             }
             first.add(escaped);
@@ -110,7 +110,7 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
         } else if (result instanceof StatementResult.Changed changed) {
             sink.changed(changed.rowsAffected(), changed.lastInsertRowid());
         } else if (result != null) {
-            throw new IllegalStateException("no answer for " + result.getClass());
+            throw new IllegalStateException("no handler for " + result.getClass());
         }
     }
 }

@@ -65,7 +65,7 @@ final class LoginGuard {
                         response,
                         HttpServletResponse.SC_FORBIDDEN,
                         "FORBIDDEN",
-                        user.name() + " has the role " + user.role() + ", and this needs " + needed + ".");
+                        user.name() + " has the role " + user.role() + ", but this request needs " + needed + ".");
             }
             user.remember(request);
         }

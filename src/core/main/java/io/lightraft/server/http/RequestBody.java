@@ -176,7 +176,7 @@ final class RequestBody {
         } else if (parameter instanceof List<?> bytes) {
             return blob(bytes);
         }
-        throw unsupported("an object inside the named parameters");
+        throw unsupported("a named parameter has an object as its value");
     }
 
     private static byte @Nullable [] blobLiteral(String text) {
@@ -189,7 +189,7 @@ final class RequestBody {
         byte[] blob = new byte[numbers.size()];
         for (int i = 0; i < blob.length; i++) {
             if (!(numbers.get(i) instanceof Integer number) || number < 0 || number > 255) {
-                throw unsupported("an array of something else than bytes (0 to 255)");
+                throw unsupported("a blob array has an element that is not a byte (0 to 255)");
             }
             blob[i] = number.byteValue();
         }

@@ -17,7 +17,7 @@ final class Banner {
     private Banner() {}
 
     static String of(NodeId nodeId, boolean needsLogin) {
-        return LOGO + "\nConnected to node " + nodeId + "\nA statement ends at its semicolon; .help says more.\n"
+        return LOGO + "\nConnected to node " + nodeId + "\nEnd each statement with a semicolon. Type .help for help.\n"
                 + (needsLogin ? "First " + SessionLogin.HOW + ".\n" : "");
     }
 }

@@ -31,26 +31,26 @@ import java.util.stream.Collectors;
 final class DotCommands {
 
     private static final String HELP = """
-            .bail [on|off|auto]   what an error brings about. on: the session ends
+            .bail [on|off|auto]   what happens after an error. on: the session ends
                                   auto: COMMIT rolls back a transaction in which a statement failed
                                   off: COMMIT commits what succeeded, as in sqlite3
-            .consistency [LEVEL]  show or set how fresh reads are: %s;
-                                  none 2s: but not if the leader was last heard of longer ago
-            .continue             let writes run again. None runs after one that this cluster refused or
-                                  could not do, as it may rely on it
+            .consistency [LEVEL]  show or set the read consistency: %s;
+                                  none 2s: fail if the last contact with the leader is older
+            .continue             let writes run again. After the cluster refuses or fails a write,
+                                  later writes are skipped, because they may depend on it
             .exit                 end the session
             .help                 this text
-            .login NAME PASSWORD  go on as this user; .login TOKEN does the same
+            .login NAME PASSWORD  log in as this user; or use .login TOKEN
             .multiline [on|off]   off: a line ends a statement, too
             .nodes                the members of the cluster
-            .once KEY STATEMENT;  a write with an idempotency key: repeated, it gives the first result
+            .once KEY STATEMENT;  a write with an idempotency key: a retry returns the first result
             .parameter set :NAME VALUE, unset :NAME, list, clear: values for the statements that follow
             .quit                 end the session
-            .schema [PATTERN]     the statements that made the tables, or those with such a name
+            .schema [PATTERN]     the CREATE statements of all tables, or of the matching ones
             .status               this node's state
             .tables [PATTERN]     the names of tables and views
-            .timer [on|off]       on: say how long each statement took
-            .indexes, .databases and .show are as in sqlite3. .headers, .mode and others that change how it prints
+            .timer [on|off]       on: print how long each statement took
+            .indexes, .databases and .show are as in sqlite3. .headers, .mode and other output options
             are accepted, and change nothing.
             Anything else is SQL: a statement ends at its ; and may span lines. Errors name the line where it began.
             """;
@@ -157,19 +157,21 @@ final class DotCommands {
             case ".import", ".open", ".read", ".restore" ->
                 table.failed(
                         SqlErrors.REFUSED,
-                        command + " is not known here, as a node has none of your files. Send the SQL itself, say by"
+                        command
+                                + " is not supported: a node can't read your files. Send the SQL itself, for example with"
                                 + " nc HOST PORT < FILE");
             case ".backup", ".dump", ".excel", ".output", ".save" -> {
                 if (usesFiles(line)) {
-                    table.error(command + " is not known here, as a node can't write into your files. java -jar"
-                            + " lightraft.jar backup app.sql does: docs/backups.md");
+                    table.error(command
+                            + " is not supported: a node can't write your files. Use java -jar lightraft.jar backup"
+                            + " app.sql (docs/backups.md)");
                 }
             }
             case ".cd", ".shell", ".system" ->
-                table.error(command + " is not known here, as a node runs no programs. Run it beside nc.");
+                table.error(command + " is not supported: a node runs no programs. Run it in your own shell.");
             default -> {
                 if (!WITHOUT_EFFECT.contains(command)) {
-                    table.error("unknown command " + command + ". Type .help for those there are.");
+                    table.error("unknown command " + command + ". Type .help for a list.");
                 }
             }
         }
@@ -192,7 +194,7 @@ final class DotCommands {
             found.append(asked || argument.isEmpty() ? line : "");
         }
         if (found.isEmpty()) {
-            table.error(".help says nothing of " + beginning + ". Type .help for all that it does.");
+            table.error("no help for " + beginning + ". Type .help for a list of commands.");
         } else {
             out.write(found.toString());
         }
@@ -216,7 +218,7 @@ final class DotCommands {
                 return;
             }
         }
-        table.error(".bail doesn't know \"" + argument + "\". Usage: .bail on|off|auto");
+        table.error("invalid argument \"" + argument + "\". Usage: .bail on|off|auto");
     }
 
     private void consistency(String argument, TableWriter table) throws IOException {
@@ -237,14 +239,14 @@ final class DotCommands {
             return;
         }
         if (words.length > 1 && level != ReadLevel.NONE) {
-            table.error("only reads of level none have a freshness. Usage: .consistency none 2s");
+            table.error("a freshness applies only to the level none. Usage: .consistency none 2s");
             return;
         }
         Duration freshness = words.length > 1 ? DurationText.parseOrSeconds(words[1]) : null;
         if (words.length > 1 && freshness == null) {
             table.error("\"" + words[1]
-                    + "\" is not a duration. Usage: .consistency none TIME, such as 500ms, 2s or 1m, since the"
-                    + " leader was last heard of.");
+                    + "\" is not a duration. Usage: .consistency none TIME, where TIME is the maximum time"
+                    + " since the last contact with the leader, such as 500ms, 2s or 1m.");
             return;
         }
         settings.freshness = freshness;
@@ -257,15 +259,16 @@ final class DotCommands {
         // sqlite3's .once FILE, with a space at the end of its line, has been joined with the query after it.
         boolean savesQuery = parts.matches() && parts.group("gap").contains("\n") && usesFiles(line);
         if (words.length < 2 || savesQuery) {
-            table.error("a key and a statement are missing. Usage: .once KEY STATEMENT");
+            table.error("the key or the statement is missing. Usage: .once KEY STATEMENT");
             return;
         }
         if (session.isInTransaction()) {
-            table.error(".once runs a write of its own, but a transaction is open. COMMIT or ROLLBACK it first.");
+            table.error(".once can't be used while a transaction is open. COMMIT or ROLLBACK it first.");
             return;
         }
         if (failures.holdsWrites()) {
-            table.error("not run: it may rely on a write that is missing. Type .continue to let writes run again.");
+            table.error("not run: it may depend on an earlier write that failed. Type .continue to let writes"
+                    + " run again.");
             return;
         }
         List<Statement> statements = StatementScanner.split(words[1]).stream()
@@ -275,7 +278,7 @@ final class DotCommands {
             engine.execute(
                     session, statements, new WriteOptions(statements.size() > 1, settings.timeout, words[0]), table);
             if (statements.size() > 1 && table.hasFailed()) {
-                table.error("nothing of the line was done");
+                table.error("no statement on this line was applied");
             }
         } catch (KeyReusedException e) {
             table.error(String.valueOf(e.getMessage()));
@@ -300,7 +303,7 @@ final class DotCommands {
                 out.write(now ? "on\n" : "off\n");
                 return now;
             default:
-                table.error(command + " doesn't know \"" + argument + "\". Usage: " + command + " on|off");
+                table.error("invalid argument \"" + argument + "\". Usage: " + command + " on|off");
                 return now;
         }
     }

@@ -96,7 +96,7 @@ final class Failures {
         boolean lacksFile =
                 DotCommands.usesFiles(typed.parsed().text().sql()) || message.equals("no such function: writefile");
         if (missingWrite == null && (lacksFile || SqlErrors.isOfLightraft(code) && isWrite(typed))) {
-            missing("the write of line " + typed.line() + ", which is missing", typed.line());
+            missing("the write in line " + typed.line() + ", which failed", typed.line());
         }
     }
 
@@ -137,7 +137,9 @@ final class Failures {
     void succeeded(TransactionControl control) {
         if (commits(control) && !temporary.isEmpty() && !transactionLost) {
             int line = temporary.values().iterator().next();
-            missing("what line " + line + " made, which ended with its transaction", line);
+            missing(
+                    "the temporary objects of line " + line + ", which were dropped when their transaction ended",
+                    line);
         }
         if (control.isBegin()) {
             transactionLost = false;
@@ -177,7 +179,7 @@ final class Failures {
         Failure failure = inTransaction;
         return failure == null || !mustRollBack()
                 ? null
-                : "the transaction was rolled back, as line " + failure.line + " had failed: " + failure.message;
+                : "the transaction was rolled back because line " + failure.line + " failed: " + failure.message;
     }
 
     boolean mayRun(TypedStatement typed) {
@@ -202,14 +204,14 @@ final class Failures {
         if (notRun > 1) {
             return notRun < MAX_REPORTED
                     ? "not run either"
-                    : notRun == MAX_REPORTED ? "not run, and further ones are only counted" : null;
+                    : notRun == MAX_REPORTED ? "not run; further skipped statements are only counted" : null;
         }
         if (transactionLost) {
-            return "not run: its transaction was rolled back. COMMIT or ROLLBACK ends this.";
+            return "not run: its transaction was rolled back. Type COMMIT or ROLLBACK to continue.";
         }
         return missing == null
-                ? "not run: a statement before it on its line failed."
-                : "not run: it may rely on " + missing.message + ". Type .continue to let writes run again.";
+                ? "not run: an earlier statement on the same line failed."
+                : "not run: it may depend on " + missing.message + ". Type .continue to let writes run again.";
     }
 
     /**
@@ -221,7 +223,7 @@ final class Failures {
             return "";
         }
         missingReported = true;
-        return "Type .continue before the next write: it may rely on the missing one.\n";
+        return "Type .continue before the next write: it may depend on the one that failed.\n";
     }
 
     /** Lets writes run again, and says how many statements were not run. */

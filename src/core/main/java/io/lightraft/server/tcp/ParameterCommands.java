@@ -65,7 +65,7 @@ final class ParameterCommands {
             case "list 1" -> list();
             case "set 3" -> set(words.get(1), words.get(2), table);
             case "unset 2" -> values.remove(words.get(1));
-            default -> table.error("\".parameter " + argument + "\" is not understood. " + USAGE);
+            default -> table.error("invalid command \".parameter " + argument + "\". " + USAGE);
         }
     }
 

@@ -127,7 +127,7 @@ public final class QueryListener {
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 // Usually out of file descriptors or threads. Sessions that end will free some.
                 if (!isStopped() && !failing) {
-                    LOG.warn("Can't accept a client, going on: {}", e.toString());
+                    LOG.warn("Failed to accept a client, continuing: {}", e.toString());
                 }
                 failing = true;
                 pause();
@@ -150,7 +150,7 @@ public final class QueryListener {
                 session.stop();
             }
         } catch (IOException e) {
-            LOG.debug("A client was gone before its session began", e);
+            LOG.debug("A client disconnected before its session began", e);
             socket.close();
         } catch (RuntimeException | Error e) {
             socket.close();
@@ -181,13 +181,13 @@ public final class QueryListener {
             socket.close();
             return;
         }
-        String words = "this node has as many sessions as it takes, " + options.maxSessions()
-                + ". Try again later, or another node.";
+        String words = "too many sessions: this node's limit is " + options.maxSessions()
+                + ". Try again later, or use another node.";
         try (socket) {
             socket.getOutputStream().write(Ansi.error(words).getBytes(StandardCharsets.UTF_8));
             socket.shutdownOutput();
         } catch (IOException e) {
-            LOG.trace("A refused client was gone already", e);
+            LOG.trace("A refused client had already disconnected", e);
         }
     }
 

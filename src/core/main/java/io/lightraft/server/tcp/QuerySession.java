@@ -179,7 +179,7 @@ final class QuerySession implements Runnable {
         try {
             engine.close(session);
         } catch (RuntimeException e) {
-            LOG.debug("A session's transaction could not be ended: {}", e.toString());
+            LOG.debug("Failed to end a session's transaction: {}", e.toString());
         }
     }
 
@@ -195,7 +195,7 @@ final class QuerySession implements Runnable {
                 }
             }
         } catch (SocketTimeoutException e) {
-            LOG.trace("{} keeps its side open", socket.getRemoteSocketAddress());
+            LOG.trace("{} has not closed its side of the connection", socket.getRemoteSocketAddress());
         }
     }
 
@@ -206,7 +206,7 @@ final class QuerySession implements Runnable {
             // Wakes up a read that waits for the client.
             wire.shutdownInput();
         } catch (IOException e) {
-            LOG.trace("Session with {} is gone already", socket.getRemoteSocketAddress());
+            LOG.trace("Session with {} is already closed", socket.getRemoteSocketAddress());
         }
     }
 
@@ -238,12 +238,12 @@ final class QuerySession implements Runnable {
         }
         if (watchedOutput.isStuckFor(writeTimeoutNanos)) {
             LOG.info(
-                    "Ending the session with {}, which has taken nothing for {} ms",
+                    "Closing the session with {}: the client has not read any output for {} ms",
                     socket.getRemoteSocketAddress(),
                     TimeUnit.NANOSECONDS.toMillis(writeTimeoutNanos));
             abort();
         } else if (working && watchedOutput.isSilentFor(IDLE_BEFORE_PROBE_NANOS) && hasLostClient(connections)) {
-            LOG.debug("{} is gone, ending its statement", socket.getRemoteSocketAddress());
+            LOG.debug("{} disconnected; cancelling its statement", socket.getRemoteSocketAddress());
             stopping = true;
             session.cancel();
         }

@@ -108,13 +108,13 @@ final class QueryShell implements StatementReader.Receiver {
                     String.valueOf(thrown.getMessage()));
         } else if (thrown instanceof OutOfMemoryError) {
             // Usually caused by a few huge values, which are free again now. Neither session nor node has to end.
-            LOG.error("A statement needed more memory than there is: {}", thrown.getMessage());
+            LOG.error("A statement ran out of memory: {}", thrown.getMessage());
             sink.failed(
                     SqlErrors.OUTCOME_UNKNOWN,
-                    "the result needs more memory than this node has now. Ask for less of it at once.");
+                    "the result needs more memory than this node has available. Select fewer rows at once.");
         } else {
-            LOG.error("A statement failed in a way that is not the statement's fault", thrown);
-            sink.failed(SqlErrors.OUTCOME_UNKNOWN, "internal error (" + thrown + "). The node's log says more.");
+            LOG.error("A statement failed with an internal error", thrown);
+            sink.failed(SqlErrors.OUTCOME_UNKNOWN, "internal error (" + thrown + "). See the node's log.");
         }
     }
 
@@ -181,11 +181,11 @@ final class QueryShell implements StatementReader.Receiver {
     void end() throws IOException {
         runPending();
         if (session.isInTransaction()) {
-            out.write("the transaction is rolled back, as the session ends without its COMMIT\n");
+            out.write("the transaction was rolled back because the session ended without COMMIT\n");
         }
         out.write(failures.count());
         if (failures.endsSession()) {
-            out.write(Ansi.error("the session ends at its first error, as .bail is on."));
+            out.write(Ansi.error("ending the session after an error, because .bail is on."));
         }
     }
 

@@ -69,7 +69,7 @@ final class SessionLogin {
         if (found == null) {
             table.error("wrong name, password or token");
         } else if (!found.role().includes(UserRole.READ)) {
-            table.error(found.name() + " has the role " + found.role() + ", which runs no SQL");
+            table.error(found.name() + " has the role " + found.role() + ", which is not allowed to run SQL");
         } else if (session.isInTransaction()) {
             table.error("a transaction is open. COMMIT or ROLLBACK it first.");
         } else {

@@ -158,7 +158,7 @@ final class StatementReader implements AutoCloseable {
         if (length == text.length) {
             if (length >= maxBytes) {
                 throw new UnusableInputException("the statement in line " + firstLine + " is longer than " + maxBytes
-                        + " bytes. Nothing of it was run; for longer ones, raise lineBytes in the [limits] of"
+                        + " bytes. It was not run; to allow longer ones, raise lineBytes in the [limits] of"
                         + " lightraft.toml.");
             }
             if (length > MAX_UNCLAIMED_BYTES) {
@@ -205,7 +205,7 @@ final class StatementReader implements AutoCloseable {
         String sent = (isCommandWord() ? "." : "") + new String(text, 0, length, StandardCharsets.UTF_8);
         if (firstLine == 1 && HTTP_REQUEST.matcher(sent).lookingAt()) {
             throw new UnusableInputException(
-                    "this port takes no HTTP, but SQL as text, with nc. SQL over HTTP has a port of its own, httpBindPort.");
+                    "this port accepts plain SQL text (with nc), not HTTP. For SQL over HTTP, use" + " httpBindPort.");
         }
         String problem = sent.indexOf('\0') >= 0
                 ? "a NUL character"
@@ -219,7 +219,7 @@ final class StatementReader implements AutoCloseable {
         scanner = new StatementScanner();
         try {
             if (!problem.isEmpty()) {
-                receiver.unreadable(problem + ". Nothing of it was run.", sent, firstLine);
+                receiver.unreadable(problem + ". The statement was not run.", sent, firstLine);
             } else if (command) {
                 if (!sent.startsWith("#")) { // "#" begins a comment in sqlite3's shell, and in MySQL
                     receiver.command(sent, firstLine);
@@ -239,7 +239,7 @@ final class StatementReader implements AutoCloseable {
             StandardCharsets.UTF_8.newDecoder().decode(bytes);
             return "";
         } catch (CharacterCodingException e) {
-            return "not UTF-8, but byte 0x%02X".formatted(bytes.get(bytes.position()) & 0xFF);
+            return "not UTF-8: invalid byte 0x%02X".formatted(bytes.get(bytes.position()) & 0xFF);
         }
     }
 
@@ -269,7 +269,8 @@ final class StatementReader implements AutoCloseable {
         } else if (length > 0) {
             String words = new String(text, 0, Math.min(length, FIRST_WORDS_BYTES), StandardCharsets.UTF_8);
             receiver.unreadable(
-                    "not run, as the input ended before its semicolon: " + words + (words.length() < length ? "…" : ""),
+                    "not run because the input ended before its semicolon: " + words
+                            + (words.length() < length ? "…" : ""),
                     words,
                     firstLine);
         } else if (scanner.isWithinComment()) {

@@ -190,7 +190,7 @@ class LoginTests {
         Users some = TestUsers.of(null);
         assertThatThrownBy(() -> some.save("ann", UserRole.READ, "battery staple", TIMEOUT))
                 .isInstanceOf(ReplicaException.Rejected.class)
-                .hasMessageContaining("make another admin first");
+                .hasMessageContaining("another admin first");
         some.save("root", UserRole.ADMIN, "correct horse", TIMEOUT);
         some.save("ann", UserRole.READ, "battery staple", TIMEOUT);
         assertThatThrownBy(() -> some.remove("root", TIMEOUT)).isInstanceOf(ReplicaException.Rejected.class);
@@ -232,7 +232,7 @@ class LoginTests {
             assertThatThrownBy(() -> users.save(name, UserRole.READ, "correct horse", TIMEOUT))
                     .as(name)
                     .isInstanceOf(ReplicaException.Rejected.class)
-                    .hasMessageStartingWith("a name has 1 to 64 letters");
+                    .hasMessageStartingWith("invalid user name");
         }
     }
 

@@ -96,8 +96,7 @@ class ClusterSummaryTests {
     void aNodeOfAnOlderReleaseCounts() {
         assertSummary(
                 State.IMPAIRED,
-                "1 of 3 nodes agree; node 1 is connected, but does not tell how it is; node 2 is connected, but does not"
-                        + " tell how it is.",
+                "1 of 3 nodes agree; node 1 is connected, but does not report its status; node 2 is connected, but does not report its status.",
                 up(0),
                 node(1, 0, null, true),
                 node(2, 0, null, true));
@@ -133,13 +132,13 @@ class ClusterSummaryTests {
                 two);
         assertSummary(
                 State.IMPAIRED,
-                "2 of 3 nodes agree; node 1 is connected, but does not tell how it is.",
+                "2 of 3 nodes agree; node 1 is connected, but does not report its status.",
                 node(0, 0, report(0, FOLLOWER, 1, "UP")),
                 node(1, 0, null, true),
                 two);
         assertSummary(
                 State.DOWN,
-                "No leader: an election is under way.",
+                "No leader: an election is in progress.",
                 node(0, 0, report(0, FOLLOWER, 1, "UP")),
                 node(1, 0, null),
                 two);
@@ -185,7 +184,7 @@ class ClusterSummaryTests {
                 node(2, 0, null));
         assertSummary(
                 State.DOWN,
-                "No leader: an election is under way.",
+                "No leader: an election is in progress.",
                 Stream.of(0, 1, 2)
                         .map(id -> node(id, 0, report(id, CANDIDATE, null, "OUT_OF_SERVICE", "no leader is known")))
                         .toArray(Node[]::new));
@@ -195,8 +194,9 @@ class ClusterSummaryTests {
     void aNodeWithoutAClusterSaysWhatItWaitsFor() {
         NodeReport blank = report(0, BLANK, null, "OUT_OF_SERVICE", "waits for node 1");
         assertThat(ClusterSummary.of(List.of(), blank))
-                .isEqualTo(new ClusterSummary(State.DOWN, "This node does not serve: waits for node 1.", null));
+                .isEqualTo(
+                        new ClusterSummary(State.DOWN, "This node is not serving requests: waits for node 1.", null));
         assertThat(ClusterSummary.of(List.of(), null).words())
-                .isEqualTo("This node does not serve: it belongs to no cluster yet.");
+                .isEqualTo("This node is not serving requests: it has not joined a cluster yet.");
     }
 }

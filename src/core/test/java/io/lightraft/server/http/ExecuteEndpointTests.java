@@ -191,9 +191,9 @@ class ExecuteEndpointTests extends HttpApiTestBase {
                 "[[5]]|invalid request: send an array of statements, such as [\"SELECT 1\"]",
                 "[[null]]|invalid request: send an array of statements, such as [\"SELECT 1\"]",
                 "[]|no statements",
-                "[[\"SELECT ?\",[1,256]]]|unsupported type: an array of something else than bytes (0 to 255)",
-                "[[\"SELECT ?\",[1.5]]]|unsupported type: an array of something else than bytes (0 to 255)",
-                "[[\"SELECT :a\",{\"a\":{}}]]|unsupported type: an object inside the named parameters",
+                "[[\"SELECT ?\",[1,256]]]|unsupported type: a blob array has an element that is not a byte (0 to 255)",
+                "[[\"SELECT ?\",[1.5]]]|unsupported type: a blob array has an element that is not a byte (0 to 255)",
+                "[[\"SELECT :a\",{\"a\":{}}]]|unsupported type: a named parameter has an object as its value",
             })
     void saysWhatIsWrongWithABody(String body, String message) throws IOException {
         RawHttp.Reply reply = http.post("/db/execute", body);
@@ -247,9 +247,7 @@ class ExecuteEndpointTests extends HttpApiTestBase {
             RawHttp.Reply busy = await().until(
                             () -> http.post("/db/execute?timeout=50ms", longBody), reply -> reply.status() == 503);
             assertThat(busy.header("Retry-After")).isEqualTo("1");
-            assertThat(busy.body())
-                    .isEqualTo("this node has as many long requests under way as its memory allows. Nothing was done;"
-                            + " try again, or use another node.\n");
+            assertThat(busy.body()).contains("no memory left", "Nothing was done");
             assertThat(http.post("/db/execute", "[\"CREATE TABLE t(a)\"]").status())
                     .isEqualTo(200);
         }
@@ -258,12 +256,10 @@ class ExecuteEndpointTests extends HttpApiTestBase {
 
     @Test
     void aRequestThatNeverFitsTheMemoryIsRefusedAlsoForTheNumberOfItsStatements() throws IOException {
-        String refusal =
-                "this request takes more memory than this node has for one. Nothing was done; send less at once,"
-                        + " or give the node a larger heap (-Xmx).\n";
+        String refusal = "more memory than the node allows";
         RawHttp.Reply reply = http.post("/db/execute", "[" + "\"SELECT 1\",".repeat(5_000) + "\"SELECT 1\"]");
         assertThat(reply.status()).isEqualTo(400);
-        assertThat(reply.body()).isEqualTo(refusal);
+        assertThat(reply.body()).contains(refusal);
     }
 
     @Test

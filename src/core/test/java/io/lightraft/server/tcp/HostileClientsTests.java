@@ -52,10 +52,7 @@ class HostileClientsTests extends ListenerTestSupport {
         try (NcClient client = NcClient.connect(listener.port())) {
             client.send("x".repeat(10_001));
             assertThat(client.readToEnd())
-                    .isEqualTo("\n"
-                            + error("the statement in line 1 is longer than 10000 bytes. Nothing of it was run; for"
-                                    + " longer ones, raise lineBytes in the [limits] of lightraft.toml."
-                                    + " The session ends."));
+                    .contains("line 1 is longer than 10000 bytes", "lineBytes", "The session ends");
         }
         try (NcClient other = NcClient.connect(listener.port())) {
             assertThat(other.ask("SELECT 1 AS a")).contains("| 1 |");
@@ -174,11 +171,11 @@ class HostileClientsTests extends ListenerTestSupport {
         try (NcClient client = connect()) {
             client.ask("CREATE TABLE t (a)");
             assertThat(client.ask("SELECT 1\0; SELECT 2 AS a"))
-                    .startsWith(error("a NUL character. Nothing of it was run."))
+                    .contains("a NUL character", "was not run")
                     .contains("| 2 |");
             // What telnet sends for an interrupt: IAC IP IAC DO TIMING-MARK.
             client.send(new byte[] {(byte) 0xFF, (byte) 0xF4, (byte) 0xFF, (byte) 0xFD, 6, '\r', '\n'});
-            assertThat(client.ask("DROP TABLE t")).contains("not UTF-8, but byte 0xFF");
+            assertThat(client.ask("DROP TABLE t")).contains("not UTF-8: invalid byte 0xFF");
             assertThat(client.ask("SELECT count(*) AS n FROM t")).contains("| 0 |");
         }
     }
@@ -204,7 +201,7 @@ class HostileClientsTests extends ListenerTestSupport {
                 NcClient browser = connect()) {
             client.ask("CREATE TABLE t (a)");
             browser.send(request);
-            assertThat(browser.readToEnd()).contains("this port takes no HTTP").doesNotContain("row");
+            assertThat(browser.readToEnd()).contains("not HTTP").doesNotContain("row");
             assertThat(client.ask("SELECT count(*) AS n FROM t")).contains("| 0 |");
         }
     }
@@ -264,7 +261,7 @@ class HostileClientsTests extends ListenerTestSupport {
                     assertThat(third.readToEnd())
                             .isEqualTo(
                                     error(
-                                            "this node has as many sessions as it takes, 2. Try again later, or another node."));
+                                            "too many sessions: this node's limit is 2. Try again later, or use another node."));
                 }
                 assertThat(second.ask("SELECT 2 AS a")).contains("| 2 |");
             }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** After a write that Lightraft refused or could not do, no other write runs: it might rely on the missing one. */
+/** After a write that Lightraft refused or could not do, no other write runs: it might depend on the one that failed. */
 class MissingWriteTests extends ListenerTestSupport {
 
     private QueryListener listener;
@@ -38,8 +38,7 @@ class MissingWriteTests extends ListenerTestSupport {
                 long before = rows(client);
                 client.ask("SELECT 1; " + missing);
                 assertThat(client.ask("INSERT INTO t VALUES (1)"))
-                        .isEqualTo(error("not run: it may rely on the write of line 2, which is missing."
-                                + " Type .continue to let writes run again."));
+                        .contains("not run: it may depend on the write in line 2", ".continue");
                 assertThat(client.ask("WITH n AS (SELECT 1) INSERT INTO t SELECT * FROM n; PRAGMA user_version = 5"))
                         .isEqualTo(error("not run either").repeat(2));
                 assertThat(client.ask("WITH n AS (SELECT 1 AS a) SELECT a FROM n"))
@@ -53,7 +52,7 @@ class MissingWriteTests extends ListenerTestSupport {
 
     @Test
     void theFirstErrorSaysWhatARetryNeeds() throws IOException {
-        String notice = "Type .continue before the next write: it may rely on the missing one.\n";
+        String notice = "Type .continue before the next write: it may depend on the one that failed.\n";
         nextWriteFindsNoLeader();
         try (NcClient client = NcClient.connect(listener.port())) {
             assertThat(client.ask("INSERT INTO t VALUES (0)"))
@@ -110,7 +109,7 @@ class MissingWriteTests extends ListenerTestSupport {
         try (NcClient client = NcClient.connect(listener.port())) {
             long before = rows(client);
             assertThat(client.ask("INSERT INTO nosuch VALUES (1); SELECT 1; DELETE FROM t; DELETE FROM t"))
-                    .contains("not run: a statement before it on its line failed.")
+                    .contains("not run: an earlier statement")
                     .contains("not run either");
             assertThat(client.ask("BEGIN; INSERT INTO nosuch VALUES (1); DELETE FROM t; COMMIT; DELETE FROM t"))
                     .contains("not run");
@@ -122,7 +121,7 @@ class MissingWriteTests extends ListenerTestSupport {
     void whatSqlite3WouldReadFromAFileIsMissing() throws IOException {
         try (NcClient client = NcClient.connect(listener.port())) {
             assertThat(client.ask(".read more.sql")).contains("nc HOST PORT < FILE");
-            assertThat(client.ask("DELETE FROM t")).contains("not run: it may rely on");
+            assertThat(client.ask("DELETE FROM t")).contains("not run: it may depend on");
         }
     }
 

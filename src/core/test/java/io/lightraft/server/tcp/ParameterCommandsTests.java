@@ -62,9 +62,7 @@ class ParameterCommandsTests extends ListenerTestSupport {
         try (NcClient client = connect()) {
             for (String wrong :
                     new String[] {".parameter", ".parameter set :a", ".parameter set :a 1 + 2", ".parameter x"}) {
-                assertThat(client.ask(wrong))
-                        .as(wrong)
-                        .contains("is not understood. Usage: .parameter set :NAME VALUE");
+                assertThat(client.ask(wrong)).as(wrong).contains("Usage: .parameter set :NAME VALUE");
             }
         }
     }

@@ -104,7 +104,7 @@ class StatementReaderTests {
                         "11 .once k2 a; b",
                         "=",
                         "12 SELECT 5",
-                        "12! not run, as the input ended before its semicolon: SELECT");
+                        "12! not run because the input ended before its semicolon: SELECT");
     }
 
     @Test

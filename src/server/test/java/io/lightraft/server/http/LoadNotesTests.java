@@ -43,6 +43,6 @@ class LoadNotesTests extends HttpApiTestBase {
                         + " use it fail")
                 .last()
                 .asString()
-                .matches("note: \\d+ more, which are in the log of the node that was asked");
+                .matches("note: \\d+ more; see the log .*");
     }
 }

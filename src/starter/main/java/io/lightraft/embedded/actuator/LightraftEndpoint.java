@@ -109,10 +109,14 @@ public final class LightraftEndpoint {
                 case "add" -> onNode(operation, nodeId, node::add);
                 case "skip", "allow" ->
                     index == null
-                            ? refusal(400, "name the entry that it is about: {\"index\": 17}")
+                            ? refusal(400, "the index of the log entry is missing. Send {\"index\": 17}")
                             : skipOrAllow(operation, index, missing == null ? List.of() : nodeIds(missing));
                 case "rollback" -> rollBack(id);
-                default -> refusal(404, "there are verify, leader, add, remove, skip, allow and rollback");
+                default ->
+                    refusal(
+                            404,
+                            "unknown operation. Valid operations: verify, leader, add, remove, skip, allow and"
+                                    + " rollback");
             };
         } catch (ReplicaException e) {
             return refusal(e);
@@ -158,7 +162,7 @@ public final class LightraftEndpoint {
     private static WebEndpointResponse<Map<String, @Nullable Object>> onNode(
             String operation, @Nullable Integer nodeId, BiConsumer<Integer, Duration> action) {
         if (nodeId == null) {
-            return refusal(400, "name the node that it is about: {\"nodeId\": 1}");
+            return refusal(400, "the node id is missing. Send {\"nodeId\": 1}");
         }
         action.accept(nodeId, TIMEOUT);
         return new WebEndpointResponse<>(Map.of("done", operation, "nodeId", nodeId));
@@ -184,7 +188,7 @@ public final class LightraftEndpoint {
         } catch (CompletionException e) {
             throw e.getCause() instanceof ReplicaException reason
                     ? reason
-                    : new ReplicaException.OutcomeUnknown("not all nodes have answered in time. Ask again.");
+                    : new ReplicaException.OutcomeUnknown("not all nodes answered in time. Retry.");
         }
     }
 

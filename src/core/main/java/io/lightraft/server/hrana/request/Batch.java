@@ -28,7 +28,7 @@ public record Batch(List<Step> steps) {
         @Override
         public boolean succeeded(int step) {
             if (step < 0 || step >= next) {
-                throw new IllegalArgumentException("the condition of step " + next + " is about one that comes later");
+                throw new IllegalArgumentException("the condition of step " + next + " refers to a later step");
             }
             return true;
         }

@@ -27,7 +27,7 @@ public record HranaRequestBody(
         statements = List.copyOf(requireNonNullElse(statements, List.of()));
         int close = requests.indexOf(new StreamRequest.Close());
         if (close >= 0 && close < requests.size() - 1) {
-            throw new IllegalArgumentException("close has to be the last request");
+            throw new IllegalArgumentException("close must be the last request");
         }
     }
 

@@ -20,7 +20,7 @@ public record SimpleStatement(String q, @Nullable Object params) {
     public SimpleStatement {
         requireNonNull(q);
         if (params != null && !(params instanceof List) && !(params instanceof Map)) {
-            throw new IllegalArgumentException("params have to be an array, or an object with names");
+            throw new IllegalArgumentException("params must be an array, or an object of named values");
         }
     }
 

@@ -49,13 +49,13 @@ public record Stmt(
             String name = value.name().matches("(?s)[:@$].*") ? value.name().substring(1) : value.name();
             Object bound = value.value().toSqlite();
             if (named.containsKey(name) && !Objects.deepEquals(named.get(name), bound)) {
-                throw new IllegalArgumentException("there are two values for the name " + name
-                        + ", whose prefix (:, @ or $) makes no difference here; rename one parameter");
+                throw new IllegalArgumentException("duplicate value for the parameter " + name
+                        + " (the prefixes :, @ and $ are ignored); rename one parameter");
             }
             named.put(name, bound);
         }
         if (!positional.isEmpty() && !named.isEmpty()) {
-            throw new IllegalArgumentException("both args and named_args");
+            throw new IllegalArgumentException("a statement can't have both args and named_args");
         }
         return new Statement(text, Collections.unmodifiableList(positional), Collections.unmodifiableMap(named));
     }

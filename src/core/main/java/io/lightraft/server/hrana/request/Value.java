@@ -51,8 +51,8 @@ public record Value(
             return "null".equals(type) ? null : parsed();
         } catch (IllegalArgumentException e) {
             String given = StringUtils.truncate(String.valueOf("blob".equals(type) ? base64 : value), MAX_SHOWN_CHARS);
-            throw new IllegalArgumentException(given + " is no value of type " + type
-                    + ". There are null, integer (64 bits, as a string), float, text and blob (in base64)");
+            throw new IllegalArgumentException(given + " is not a valid value of type " + type
+                    + ". Supported types: null, integer (64 bits, as a string), float, text and blob (in" + " base64)");
         }
     }
 

@@ -34,7 +34,7 @@ class BatchTests {
                 assertThatThrownBy(() -> secondStepIf(wrong))
                         .as("%s", wrong)
                         .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessage("the condition of step 1 is about one that comes later");
+                        .hasMessageContaining("step 1 refers to a later step");
             }
         }
     }

@@ -24,6 +24,6 @@ class StmtTests {
         assertThat(with("x", "x").statement("SELECT :a, @a").named()).isEqualTo(Map.of("a", "x"));
         assertThatThrownBy(() -> with("x", "y").statement("SELECT :a, @a"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("two values for the name a");
+                .hasMessageContaining("duplicate value for the parameter a");
     }
 }
