@@ -323,9 +323,12 @@ public final class CommandExecutor implements AutoCloseable {
             SqlText pragma = SqlText.parse(statement.sql());
             keysOff |= pragma.setting() == Setting.FOREIGN_KEYS && !pragma.on();
         }
-        return keysOff
+        StatementResult result = keysOff
                 ? rebuild.runWithKeysOff(statement, head, step -> runner.execute(step, head, moment, number))
                 : runner.execute(statement, head, moment, number);
+        return result instanceof StatementResult.Failed failed && rules.dropUnusableVirtualTables()
+                ? rebuild.dropIfUnusable(head, failed, step -> runner.execute(step, head, moment, number))
+                : result;
     }
 
     /**

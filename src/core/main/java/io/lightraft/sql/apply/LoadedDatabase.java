@@ -1,6 +1,7 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
@@ -137,6 +138,11 @@ public final class LoadedDatabase {
                     writer.execute(
                             "INSERT INTO main." + table.get("name") + " SELECT * FROM present." + table.get("name"));
                 }
+            }
+            if (load.replace() && new Rules(database.rulesVersion()).discardKeysOnReplace()) {
+                // Or a resent write would be answered as done, without its rows. The other keys only live within one
+                // call.
+                writer.execute("DELETE FROM main._lightraft_keys");
             }
             InternalTables.write(writer, state);
             writer.commit();

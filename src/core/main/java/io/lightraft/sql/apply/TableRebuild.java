@@ -43,6 +43,8 @@ final class TableRebuild {
             + " AND EXISTS(SELECT 1 FROM pragma_foreign_key_list(s.name, 'main') AS f"
             + " WHERE f.\"table\" = ?1 COLLATE NOCASE)";
 
+    private static final String IS_VIRTUAL = "type = 'table' AND rootpage = 0 AND name = ? COLLATE NOCASE";
+
     private final WriteConnection writer;
     private final SessionCounts counts;
 
@@ -145,6 +147,52 @@ final class TableRebuild {
                             + " foreign_keys=OFF before BEGIN");
         } finally {
             end(done);
+        }
+    }
+
+    /**
+     * Drops a virtual table whose DROP TABLE has just failed because SQLite can't open it. The table is turned into a
+     * view first, which needs no module. Tables in which it kept its data stay, as ordinary ones.
+     *
+     * @return the result of the DROP, or {@code failure} if the statement failed for another reason
+     */
+    StatementResult dropIfUnusable(SqlHead head, StatementResult.Failed failure, Run run) throws SQLException {
+        String table = head.table();
+        if (table == null
+                || !head.verb().equals("DROP")
+                || !head.word().equals("TABLE")
+                || head.temporary()
+                || writer.number("SELECT count(*) FROM main.sqlite_schema WHERE " + IS_VIRTUAL, table) == 0
+                || !failure.message().equals(whyUnusable(table))) {
+            return failure;
+        }
+        boolean done = false;
+        counts.runSavepointStatement("SAVEPOINT _lightraft_drop");
+        try {
+            execute("PRAGMA writable_schema = ON");
+            writer.execute(
+                    "UPDATE main.sqlite_schema SET type = 'view', sql = printf('CREATE VIEW \"%w\" AS SELECT 1', name)"
+                            + " WHERE " + IS_VIRTUAL,
+                    table);
+            execute(READ_SCHEMA_ANEW);
+            counts.forgetOwn();
+            StatementResult result = run.run(Statement.of("DROP VIEW main." + Token.quoted(table)));
+            done = !(result instanceof StatementResult.Failed);
+            return result;
+        } finally {
+            end(done);
+        }
+    }
+
+    private @Nullable String whyUnusable(String table) throws SQLException {
+        try {
+            execute("SELECT * FROM main." + Token.quoted(table) + " LIMIT 0");
+            return null;
+        } catch (SQLException e) {
+            if (!SqlErrors.isDeterministic(e)) {
+                throw e;
+            }
+            return SqlErrors.message(e);
         }
     }
 

@@ -34,4 +34,14 @@ public record Rules(int version) {
     public boolean limitAmplification() {
         return areAtLeast(5);
     }
+
+    /** Whether a load that replaces the database also discards the idempotency keys that clients chose. */
+    public boolean discardKeysOnReplace() {
+        return areAtLeast(5);
+    }
+
+    /** Whether DROP TABLE removes a virtual table that can't be opened, for example because its module is missing. */
+    public boolean dropUnusableVirtualTables() {
+        return areAtLeast(5);
+    }
 }

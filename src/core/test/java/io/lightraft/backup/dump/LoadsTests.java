@@ -12,11 +12,8 @@ import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
-import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.apply.PlainSqlite;
 import io.lightraft.sql.apply.SqliteStateMachine;
-import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Changed;
 import io.lightraft.sql.connection.ClusterLimits;
 import java.io.ByteArrayInputStream;
@@ -145,18 +142,17 @@ class LoadsTests {
     @Test
     void whatLightraftKeepsStaysAsItWas() throws Exception {
         sql.run("CREATE TABLE old(a)");
-        WriteOptions once = new WriteOptions(false, Duration.ofSeconds(10), "order-1");
-        List<Statement> write = List.of(Statement.of("INSERT INTO old VALUES(1), (2)"));
-        List<StatementResult> first = sql.execute(write, once);
+        sql.run("INSERT INTO old VALUES(1), (2)");
         Path copy = directory.resolve("copy.sqlite");
         sql.run("CREATE TABLE copied(a)");
         node.machine.copyTo(copy); // the copy has older Lightraft tables
         sql.run("DROP TABLE copied");
+        node.database.commands().register("user/ann", "{}", Duration.ofSeconds(10));
 
         load(copy, true);
 
         assertThat(sql.rows("SELECT name FROM sqlite_schema")).containsExactly(List.of("old"), List.of("copied"));
-        assertThat(sql.execute(write, once)).as("is not done again").isEqualTo(first);
+        assertThat(node.machine.registry()).containsKey("user/ann");
         assertThat(sql.rows("SELECT count(*) FROM old")).containsExactly(List.of(2L));
     }
 
