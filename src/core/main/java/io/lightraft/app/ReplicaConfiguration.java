@@ -53,7 +53,7 @@ class ReplicaConfiguration {
                 timings.electionTimeoutMs(),
                 timings.logEntries());
         return new Replica<>(
-                config.withUpgrades(options.mayUpgrade()),
+                config.withUpgrades(options.mayUpgrade()).withVerifyInterval(timings.verifyIntervalMs()),
                 incarnation,
                 stateMachine,
                 quarantine,

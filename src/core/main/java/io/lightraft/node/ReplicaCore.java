@@ -11,6 +11,7 @@ import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.health.ClockSkewDetector;
+import io.lightraft.node.health.ComparisonSchedule;
 import io.lightraft.node.health.DivergenceDetector;
 import io.lightraft.node.health.Healing;
 import io.lightraft.node.health.NodeHealth;
@@ -59,7 +60,7 @@ public final class ReplicaCore<R> {
     private static final int EXPIRE_TICKS = 2;
     private static final int COMPARE_INTERVAL_MILLIS = 1000;
     private static final int CLOCK_REPORT_INTERVAL_MILLIS = 5000;
-    private static final int UPGRADE_TIMEOUT_MILLIS = 10_000;
+    private static final int OWN_COMMAND_TIMEOUT_MILLIS = 10_000;
 
     /** How long one address of a member is tried before the other one, in election timeouts. */
     private static final int ADDRESS_ELECTION_TIMEOUTS = 5;
@@ -88,7 +89,8 @@ public final class ReplicaCore<R> {
     final FollowerCatchUp catchUp;
     private final Readiness readiness;
     final ClockSkewDetector clocks;
-    private final RulesUpgrade<R> upgrade;
+    private final RulesUpgrade upgrade;
+    private final ComparisonSchedule comparisons;
     final LeaderFailover failover;
     private final ReadyDispatcher output;
     private final LongSupplier wallClockMillis;
@@ -159,12 +161,9 @@ public final class ReplicaCore<R> {
                 effects,
                 new CommandAppender(raft, health, wallClockMillis, random),
                 view::whyNoAnswer);
-        this.upgrade = new RulesUpgrade<>(
-                rules,
-                config.mayUpgrade(),
-                raft,
-                contacts,
-                (command, raised) -> proposals.propose(command, true, raised, UPGRADE_TIMEOUT_MILLIS));
+        this.upgrade = new RulesUpgrade(rules, config.mayUpgrade(), raft, contacts, divergence, this::proposeOwn);
+        this.comparisons = new ComparisonSchedule(
+                config.verifyIntervalMillis(), divergence::lastContentIndex, () -> proposeOwn(hashes.contentCommand()));
         this.reads = new LinearizableReads(
                 incarnation, 2 * config.heartbeatTicks(), applied.index(), raft::readIndex, view::whyNoAnswer);
         this.readiness = new Readiness(
@@ -178,6 +177,12 @@ public final class ReplicaCore<R> {
                 members, effects, this::unreachable, id -> id == raft.id() || contacts.isConnected(id), addressTicks);
         this.fileComparison = new FileComparison(members, config.raftId(), addressTicks);
         raft.holdBack(!bootstrap.mayVote());
+    }
+
+    private CompletableFuture<R> proposeOwn(byte[] command) {
+        CompletableFuture<R> applied = new CompletableFuture<>();
+        proposals.propose(command, true, applied, OWN_COMMAND_TIMEOUT_MILLIS);
+        return applied;
     }
 
     long nowMillis() {
@@ -409,6 +414,7 @@ public final class ReplicaCore<R> {
             divergence.openRound(raft.appliedIndex());
             upgrade.raiseIfAllKnow();
         }
+        comparisons.tick(nowMillis, raft.role() == Role.LEADER, divergence.takeHealed());
         if (isEvery(CLOCK_REPORT_INTERVAL_MILLIS)) {
             clocks.sendClock(raft.otherMembers());
         }

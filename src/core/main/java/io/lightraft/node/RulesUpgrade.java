@@ -1,10 +1,11 @@
 package io.lightraft.node;
 
 import io.lightraft.node.api.state.RulesVersions;
+import io.lightraft.node.health.DivergenceDetector;
 import io.lightraft.node.health.PeerContacts;
 import io.lightraft.raft.Raft;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -12,9 +13,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * On the leader, puts a newer version of the rules in force once all members know it. A new cluster starts with the
- * newest version that all its nodes know, since they may run different releases. Owned by the raft loop.
+ * newest version that all its nodes know, since they may run different releases. It sends the same command when the
+ * members' engines change, so that the state can be prepared for them. Owned by the raft loop.
  */
-final class RulesUpgrade<R> {
+final class RulesUpgrade {
 
     private static final Logger log = LoggerFactory.getLogger(RulesUpgrade.class);
 
@@ -22,7 +24,8 @@ final class RulesUpgrade<R> {
     private final IntPredicate allowed;
     private final Raft raft;
     private final PeerContacts contacts;
-    private final BiConsumer<byte[], CompletableFuture<R>> propose;
+    private final DivergenceDetector divergence;
+    private final Function<byte[], CompletableFuture<?>> propose;
     private boolean underWay;
 
     /**
@@ -36,11 +39,13 @@ final class RulesUpgrade<R> {
             IntPredicate allowed,
             Raft raft,
             PeerContacts contacts,
-            BiConsumer<byte[], CompletableFuture<R>> propose) {
+            DivergenceDetector divergence,
+            Function<byte[], CompletableFuture<?>> propose) {
         this.rules = rules;
         this.allowed = allowed;
         this.raft = raft;
         this.contacts = contacts;
+        this.divergence = divergence;
         this.propose = propose;
     }
 
@@ -49,16 +54,22 @@ final class RulesUpgrade<R> {
         int known = newestVersions().min().orElse(0);
         int inForce = rules.inForce().getAsInt();
         boolean isNew = rules.isNew().getAsBoolean();
-        if (underWay || !isNew && (known <= inForce || !allowed.test(known))) {
+        if (underWay) {
             return;
         }
-        if (known > inForce) {
+        boolean raises = isNew || known > inForce && allowed.test(known);
+        // A new cluster doesn't wait for reports: its first command must come at once.
+        String engines = divergence.engines(isNew ? id -> false : contacts::isConnected);
+        if (!raises && (engines == null || rules.isPreparedFor().test(engines))) {
+            return;
+        }
+        if (raises && known > inForce) {
             log.info("all members know version {} of what entries mean; it comes into force", known);
         }
+        int version = isNew ? knownToAllThatReported() : raises ? known : inForce;
         underWay = true;
-        CompletableFuture<R> raised = new CompletableFuture<>();
-        raised.whenComplete((result, failure) -> underWay = false);
-        propose.accept(rules.raise().apply(isNew ? knownToAllThatReported() : known), raised);
+        propose.apply(rules.raise().command(version, engines == null ? "" : engines))
+                .whenComplete((result, failure) -> underWay = false);
     }
 
     /**

@@ -112,8 +112,9 @@ final class ThreadedCluster implements AutoCloseable {
             return new RulesVersions(
                     newestRules,
                     () -> rules,
-                    version -> (RAISE + version).getBytes(StandardCharsets.UTF_8),
-                    () -> false);
+                    (version, engines) -> (RAISE + version).getBytes(StandardCharsets.UTF_8),
+                    () -> false,
+                    engines -> true);
         }
 
         private void raise(int version) {

@@ -4,6 +4,7 @@ import io.lightraft.app.CertificateWatch;
 import io.lightraft.app.meter.BackupMeters;
 import io.lightraft.app.meter.CertificateMeters;
 import io.lightraft.app.meter.ClientMeters;
+import io.lightraft.app.meter.DivergenceHealth;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
 import io.lightraft.app.meter.TransactionMeters;
@@ -153,16 +154,8 @@ class ManagementConfiguration {
         };
     }
 
-    /** {@code divergence} in /actuator/health. DOWN in quarantine; a mere alarm is shown as a detail. */
     @Bean
     HealthIndicator divergenceHealthIndicator(Quarantine quarantine) {
-        return () -> {
-            String reason = quarantine.reason();
-            String alarm = quarantine.alarm();
-            Health.Builder health = reason == null ? Health.up() : Health.down().withDetail("reason", reason);
-            return alarm == null
-                    ? health.build()
-                    : health.withDetail("alarm", alarm).build();
-        };
+        return new DivergenceHealth(() -> quarantine);
     }
 }

@@ -34,7 +34,7 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
     private static final int MAX_PORT = 65_535;
 
     /** Short timings for a single node. It has no peers to wait for, and should not delay the application's start. */
-    private static final RaftTimings ALONE = new RaftTimings(50, 200, RaftTimings.DEFAULT.logEntries());
+    private static final RaftTimings ALONE = new RaftTimings(50, 200, RaftTimings.DEFAULT.logEntries(), 0);
 
     static EmbeddedCluster of(LightraftProperties properties) {
         List<HostPort> addresses = addresses(properties.nodes());

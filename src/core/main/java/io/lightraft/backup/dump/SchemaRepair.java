@@ -52,6 +52,7 @@ final class SchemaRepair {
      * @throws IOException if something can't be repaired
      */
     void run() throws SQLException, IOException {
+        Rowids.lowerInSystemTables(connection);
         List<Map<String, Object>> objects = jdbc.queryForList(OBJECTS);
         boolean hasVirtualTables = objects.stream().anyMatch(SchemaRepair::isVirtual);
         for (Map<String, Object> object : objects) {

@@ -15,6 +15,7 @@ import java.util.function.IntPredicate;
  * @param logEntries how many applied entries stay in the log for lagging followers
  * @param mayUpgrade whether a {@linkplain io.lightraft.node.api.state.RulesVersions version of the rules} that all
  *     members know may come into force; must not block
+ * @param verifyIntervalMillis the longest time between two comparisons of all content; 0 for no limit
  */
 public record ReplicaConfig(
         NodeId nodeId,
@@ -23,7 +24,8 @@ public record ReplicaConfig(
         int heartbeatTicks,
         int electionTimeoutTicks,
         long logEntries,
-        IntPredicate mayUpgrade) {
+        IntPredicate mayUpgrade,
+        long verifyIntervalMillis) {
 
     private static final int TICKS_PER_HEARTBEAT = 5;
 
@@ -39,12 +41,24 @@ public record ReplicaConfig(
             int heartbeatTicks,
             int electionTimeoutTicks,
             long logEntries) {
-        this(nodeId, members, tickMillis, heartbeatTicks, electionTimeoutTicks, logEntries, version -> true);
+        this(nodeId, members, tickMillis, heartbeatTicks, electionTimeoutTicks, logEntries, version -> true, 0);
     }
 
     public ReplicaConfig withUpgrades(IntPredicate allowed) {
         return new ReplicaConfig(
-                nodeId, members, tickMillis, heartbeatTicks, electionTimeoutTicks, logEntries, allowed);
+                nodeId,
+                members,
+                tickMillis,
+                heartbeatTicks,
+                electionTimeoutTicks,
+                logEntries,
+                allowed,
+                verifyIntervalMillis);
+    }
+
+    public ReplicaConfig withVerifyInterval(long millis) {
+        return new ReplicaConfig(
+                nodeId, members, tickMillis, heartbeatTicks, electionTimeoutTicks, logEntries, mayUpgrade, millis);
     }
 
     /**

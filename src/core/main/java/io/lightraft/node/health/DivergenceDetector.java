@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -36,12 +37,16 @@ import org.jspecify.annotations.Nullable;
  * don't count for a majority against this node, so a difference from them is only an alarm.
  *
  * <p>There are two hashes. The running hash of what the writes did is cheap, and the leader asks for it every second. The
- * hash of all content is computed when an operator asks for it. Owned by the raft loop; has no clock.
+ * hash of all content is computed when an operator asks for it, when the rules or the engines change, and by the
+ * {@link ComparisonSchedule}. Owned by the raft loop; has no clock.
  */
 public final class DivergenceDetector {
 
     /** How many comparisons of each kind may be under way: a node may take minutes to hash its content. */
     private static final int MAX_COMPARISONS = 32;
+
+    /** An idle cluster repeats its last round after this many, because a member may have restarted with another engine. */
+    private static final int MAX_SKIPPED_ROUNDS = 4;
 
     /**
      * What is compared: one kind of hash at one index.
@@ -92,6 +97,7 @@ public final class DivergenceDetector {
     private final StateHashes hashes;
     private final Quarantine quarantine;
     private final Consumer<Frame.Hash> broadcast;
+    private final MemberEngines engines;
 
     /** The latest comparisons, oldest first. */
     private final Map<Subject, Comparison> comparisons = new LinkedHashMap<>();
@@ -104,6 +110,10 @@ public final class DivergenceDetector {
 
     /** The index of the last round, on the leader. */
     private long roundIndex;
+
+    private int skippedRounds;
+    private boolean healed;
+    private long lastContentIndex;
 
     /** On a follower: the leader has asked for the hash at this index, which is not applied here yet; 0 for none. */
     private long requestedIndex;
@@ -126,6 +136,17 @@ public final class DivergenceDetector {
         this.hashes = hashes;
         this.quarantine = quarantine;
         this.broadcast = broadcast;
+        engines = new MemberEngines(self, hashes.engine(), quarantine);
+    }
+
+    /** Lists the members' distinct engines. Returns null while a connected member has not reported its own. */
+    public @Nullable String engines(LongPredicate isConnected) {
+        return engines.list(membership.get().members(), isConnected);
+    }
+
+    /** The index as of which this node last hashed its content; 0 if it has not since it started. */
+    public long lastContentIndex() {
+        return lastContentIndex;
     }
 
     /**
@@ -134,7 +155,9 @@ public final class DivergenceDetector {
      */
     public void openRound(long appliedIndex) {
         Comparison last = comparisons.get(new Subject(false, appliedIndex));
-        if (appliedIndex != roundIndex || last == null || !last.isComplete() || !last.isEqual()) {
+        boolean settled = appliedIndex == roundIndex && last != null && last.isComplete() && last.isEqual();
+        if (!settled || ++skippedRounds > MAX_SKIPPED_ROUNDS) {
+            skippedRounds = 0;
             roundIndex = appliedIndex;
             announceRunningHash(appliedIndex);
         }
@@ -157,6 +180,7 @@ public final class DivergenceDetector {
 
     /** Sends this node's content hash to the others, and compares it with theirs. */
     public void content(long index, String hash) {
+        lastContentIndex = index;
         announce(new Subject(true, index), hash);
     }
 
@@ -188,7 +212,15 @@ public final class DivergenceDetector {
     /** Drops all comparisons and lifts the quarantine, after the state was replaced by another node's. */
     public void stateReplaced() {
         comparisons.clear();
+        healed |= quarantine.reason() != null;
         quarantine.lift();
+    }
+
+    /** Whether this node has left quarantine since the last call. */
+    public boolean takeHealed() {
+        boolean was = healed;
+        healed = false;
+        return was;
     }
 
     /**
@@ -209,6 +241,7 @@ public final class DivergenceDetector {
     }
 
     private void add(long from, Subject subject, Report report) {
+        engines.reported(from, report.engine(), membership.get().members());
         if (!subject.content() && !comparisons.containsKey(subject)) {
             // A new round has begun, so no more answers are expected to the last one.
             judge(lastRunningHash, true);

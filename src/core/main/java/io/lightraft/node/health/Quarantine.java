@@ -2,6 +2,8 @@ package io.lightraft.node.health;
 
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +20,7 @@ public final class Quarantine {
     private volatile @Nullable String reason;
     private volatile @Nullable String alarm;
     private volatile @Nullable String mathWarning;
+    private volatile @Nullable String engineWarning;
 
     /**
      * Restores the quarantine from before a restart, if there was one.
@@ -40,9 +43,10 @@ public final class Quarantine {
 
     /** A difference between the nodes that does not prove this one wrong; null when there is none. */
     public @Nullable String alarm() {
-        String found = alarm;
-        String expected = mathWarning;
-        return found == null ? expected : expected == null ? found : found + " " + expected;
+        String all = Stream.of(alarm, engineWarning, mathWarning)
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining(" "));
+        return all.isEmpty() ? null : all;
     }
 
     /** Sets the warning that nodes compute math functions differently, which may make them diverge. Null clears it. */
@@ -51,6 +55,14 @@ public final class Quarantine {
             log.warn("{}", difference);
         }
         mathWarning = difference;
+    }
+
+    /** Sets the warning that nodes run different releases of SQLite. Null clears it. */
+    void setEngineWarning(@Nullable String difference) {
+        if (difference != null && !difference.equals(engineWarning)) {
+            log.warn("{}", difference);
+        }
+        engineWarning = difference;
     }
 
     /** Ends the quarantine, after the state was replaced by another node's. */

@@ -164,12 +164,16 @@ final class BatchApplier {
                 || command instanceof Command.Register
                 || command instanceof Command.RaiseRules;
         boolean changedSchema = database.executor().hasChangedSchema();
+        String engines = EngineChange.recorded(database);
         if (changedCluster
                 || database.writer().needsReopen()
                 || database.writer().number("SELECT count(*) FROM sqlite_temp_schema") > 1) { // one is Lightraft's
             database.reopen();
         } else if (changedSchema || database.executor().hasChangedSetting()) {
             database.readSchemaAnew();
+        }
+        if (!engines.equals(EngineChange.recorded(database)) && LoadedDatabase.hasTables(database.writer())) {
+            hashes.hashContent(); // the nodes may have computed differently until now
         }
         // The version stays after TEMP objects, and after CREATE TABLE IF NOT EXISTS for a table that exists.
         if (changedCluster || changedSchema && (schemaVersion < 0 || schemaVersion != schemaVersion(work))) {

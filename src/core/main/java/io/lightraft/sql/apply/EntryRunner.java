@@ -238,6 +238,7 @@ final class EntryRunner {
                 InternalTables.downgradeForNewCluster(writer, raise.version());
             }
             InternalTables.raise(writer, raise.version());
+            EngineChange.apply(database, raise.version(), raise.engines(), header);
         } else if (command instanceof Command.Assembled whole) {
             CommandParts.giveUp(writer, whole);
             return CommandOutcome.of(List.of(PARTS_MISSING), from);

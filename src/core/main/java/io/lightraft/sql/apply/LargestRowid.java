@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.text.SqlHead;
@@ -61,12 +62,15 @@ final class LargestRowid {
 
     private @Nullable Watch watch;
 
-    LargestRowid(WriteConnection writer) {
+    LargestRowid(WriteConnection writer, Rules rules) {
         this.writer = writer;
         exhausted = new ExhaustedTables(writer);
         writer.connection().addUpdateListener((type, schema, table, rowid) -> {
             if (watch != null && type != SQLiteUpdateListener.Type.DELETE) {
                 watch.written(type == SQLiteUpdateListener.Type.INSERT, schema, table, rowid);
+                if (rowid > Rowids.MAX_IN_SYSTEM_TABLES && table.startsWith("sqlite_") && rules.limitSystemRowids()) {
+                    watch.systemTable = table;
+                }
             }
         });
     }
@@ -142,6 +146,9 @@ final class LargestRowid {
         /** The numbers in the statement and its parameters, sorted; null until needed. */
         private long @Nullable [] numbers;
 
+        /** One of SQLite's own tables that got too large a rowid. The hook misses the rows that SQLite adds to those. */
+        private @Nullable String systemTable;
+
         Watch(Statement statement, Set<String> exhaustedBefore, Map<Table, Definition> special) {
             this.statement = statement;
             this.exhaustedBefore = exhaustedBefore;
@@ -199,6 +206,10 @@ final class LargestRowid {
 
         @Nullable
         String complaint() {
+            if (systemTable != null) {
+                return "a rowid above " + Rowids.MAX_IN_SYSTEM_TABLES + " can't be used in table \"" + systemTable
+                        + "\": SQLite might then pick rowids at random, differently on each node; use a smaller one";
+            }
             suspects.removeIf(this::hasAutoincrement);
             if (suspects.isEmpty()) {
                 return null;

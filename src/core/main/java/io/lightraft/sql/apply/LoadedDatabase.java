@@ -81,7 +81,7 @@ public final class LoadedDatabase {
      * @throws SQLException on a failure of this node
      */
     StatementResult.@Nullable Failed replacePresent(AppliedState state, @Nullable UUID command) throws SQLException {
-        if (!load.replace() && database.writer().number(HAS_TABLES) > 0) {
+        if (!load.replace() && hasTables(database.writer())) {
             return REFUSED;
         }
         try {
@@ -102,6 +102,10 @@ public final class LoadedDatabase {
         } catch (IOException e) {
             throw failure(e);
         }
+    }
+
+    static boolean hasTables(WriteConnection writer) throws SQLException {
+        return writer.number(HAS_TABLES) > 0;
     }
 
     private boolean unpack() throws IOException {

@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Finds a name for a table's rowid. Any table may have a column called rowid, which then hides the real one. */
 public final class Rowids {
@@ -20,7 +22,35 @@ public final class Rowids {
     private static final String COLUMNS = "SELECT name, pk AND NOT EXISTS(SELECT 1 FROM pragma_index_list(?1, ?2)"
             + " WHERE origin = 'pk') FROM pragma_table_xinfo(?1, ?2)";
 
+    /** The largest rowid allowed in SQLite's own tables. It leaves room for any number of rows that SQLite adds. */
+    static final long MAX_IN_SYSTEM_TABLES = 1L << 62;
+
+    private static final String SYSTEM_TABLES = "SELECT 'sqlite_schema' UNION ALL SELECT name FROM main.sqlite_schema"
+            + " WHERE type = 'table' AND name IN ('sqlite_sequence', 'sqlite_stat1', 'sqlite_stat4')";
+
     private Rowids() {}
+
+    /** Renumbers the rows of SQLite's own tables that are above {@link #MAX_IN_SYSTEM_TABLES}, and keeps their order. */
+    public static void lowerInSystemTables(Connection connection) throws SQLException {
+        JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
+        for (String table : jdbc.queryForList(SYSTEM_TABLES, String.class)) {
+            for (long rowid : jdbc.queryForList(
+                    "SELECT rowid FROM main." + table + " WHERE rowid > ? ORDER BY rowid",
+                    Long.class,
+                    MAX_IN_SYSTEM_TABLES)) {
+                SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
+                try {
+                    SqliteConnections.execute(
+                            connection,
+                            ("UPDATE main.%1$s SET rowid = (SELECT coalesce(max(rowid), 0) + 1"
+                                            + " FROM main.%1$s WHERE rowid < %2$s) WHERE rowid = %2$s")
+                                    .formatted(table, rowid));
+                } finally {
+                    SqliteConnections.execute(connection, "PRAGMA writable_schema = OFF");
+                }
+            }
+        }
+    }
 
     /**
      * Returns the name as it is written in SQL, or null if columns hide all names. If the table has no rowids, a

@@ -2,6 +2,8 @@ package io.lightraft.sql.apply;
 
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.node.api.state.StateHashes;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.FileUser;
@@ -60,6 +62,11 @@ public final class SqliteHashes implements StateHashes, FileUser {
     @Override
     public String engine() {
         return SQLiteJDBCLoader.getVersion() + " " + System.getProperty("os.arch");
+    }
+
+    @Override
+    public byte[] contentCommand() {
+        return CommandCodec.encode(new Command.HashContent());
     }
 
     /** Records the running hashes of states. Pass only states that are committed. */

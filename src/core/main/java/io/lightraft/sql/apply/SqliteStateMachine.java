@@ -93,8 +93,10 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         return new RulesVersions(
                 Rules.NEWEST.version(),
                 database::rulesVersion,
-                version -> CommandCodec.encode(new Command.RaiseRules(version)),
-                () -> InternalTables.isIncomplete(database.lineage()));
+                (version, engines) -> CommandCodec.encode(
+                        new Command.RaiseRules(version, new Rules(version).recordEngines() ? engines : "")),
+                () -> InternalTables.isIncomplete(database.lineage()),
+                engines -> EngineChange.isRecorded(database, engines));
     }
 
     /** Returns the index of the last entry that is applied to the file. Thread-safe. */

@@ -79,7 +79,7 @@ final class StatementRunner implements AutoCloseable {
         this.rules = rules;
         schema = new SchemaChanges(writer);
         queries = new PlainQueries(writer);
-        largest = rules.areAtLeast(4) ? new LargestRowid(writer) : null;
+        largest = rules.areAtLeast(4) ? new LargestRowid(writer, rules) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
         ofNode = new NodeFunctions(writer.connection(), rules);
         budget.attach(writer.connection());

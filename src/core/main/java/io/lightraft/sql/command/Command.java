@@ -109,8 +109,18 @@ public sealed interface Command {
      */
     record Register(String name, @Nullable String value) implements Command {}
 
-    /** Switches all nodes to newer rules, from the next entry on. */
-    record RaiseRules(int version) implements Command {}
+    /**
+     * Switches all nodes to newer rules, from the next entry on.
+     *
+     * @param engines the releases of SQLite that the members run; empty if unknown, and before version 5. When they or
+     *     the rules change, indexes on expressions are rebuilt, and all content is compared
+     */
+    record RaiseRules(int version, String engines) implements Command {
+
+        public RaiseRules(int version) {
+            this(version, "");
+        }
+    }
 
     /** Changes nothing: every node hashes its content as of this entry. */
     record HashContent() implements Command {}

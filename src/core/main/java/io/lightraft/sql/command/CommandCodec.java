@@ -51,12 +51,16 @@ public final class CommandCodec {
     private static final byte RAISE_RULES = 5;
     private static final byte LOAD = 6;
     private static final byte REGISTER = 7;
+    private static final byte RAISE_RULES_WITH_ENGINES = 8;
 
     /** The format version of the other commands that format 1 can't express. */
     private static final int FORMAT_2 = 2;
 
     /** The format version that added {@link #LOAD} and {@link #REGISTER}. */
     private static final int FORMAT_3 = 3;
+
+    /** The format version that added {@link #RAISE_RULES_WITH_ENGINES}. */
+    private static final int FORMAT_5 = 5;
 
     private static final int SHA256_BYTES = 32;
     private static final int BYTES_BEFORE_FILE = 3 + Long.BYTES + SHA256_BYTES;
@@ -131,6 +135,12 @@ public final class CommandCodec {
                 ValueCodec.writeText(out, change.getKey());
                 out.writeLong(change.getValue());
             }
+        } else if (command instanceof Command.RaiseRules raise
+                && !raise.engines().isEmpty()) {
+            out.writeByte(FORMAT_5);
+            out.writeByte(RAISE_RULES_WITH_ENGINES);
+            ValueCodec.writeVarint(out, raise.version());
+            ValueCodec.writeText(out, raise.engines());
         } else if (command instanceof Command.RaiseRules raise) {
             out.writeByte(FORMAT_2);
             out.writeByte(RAISE_RULES);
@@ -256,6 +266,7 @@ public final class CommandCodec {
             }
             case REGISTER -> new Command.Register(ValueCodec.readText(in), (String) ValueCodec.readValue(in));
             case RAISE_RULES -> new Command.RaiseRules(ValueCodec.readCount(in));
+            case RAISE_RULES_WITH_ENGINES -> new Command.RaiseRules(ValueCodec.readCount(in), ValueCodec.readText(in));
             case LOAD ->
                 new Command.Load(in.readBoolean(), in.readLong(), in.readNBytes(SHA256_BYTES), () -> file(source));
             default ->

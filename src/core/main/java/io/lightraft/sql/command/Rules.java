@@ -44,4 +44,14 @@ public record Rules(int version) {
     public boolean dropUnusableVirtualTables() {
         return areAtLeast(5);
     }
+
+    /** Whether the members' releases of SQLite are recorded, so that indexes are rebuilt when they change. */
+    public boolean recordEngines() {
+        return areAtLeast(5);
+    }
+
+    /** Whether very large rowids are refused in SQLite's own tables, to which it adds rows that nobody can watch. */
+    public boolean limitSystemRowids() {
+        return areAtLeast(5);
+    }
 }

@@ -56,7 +56,7 @@ class ConfigFileTests {
         ClusterConfig config = parse(CLUSTER + NODE_0 + DRIVER
                 + "[raft]\nheartbeatIntervalMs = 50\nelectionTimeoutMs = 320\n[limits]\nlineBytes = 2_048\n");
 
-        assertThat(config.raft()).isEqualTo(new RaftTimings(50, 320, 20_000));
+        assertThat(config.raft()).isEqualTo(new RaftTimings(50, 320, 20_000, 86_400_000));
         assertThat(config.limits().lineBytes()).isEqualTo(2048);
         assertThat(config.limits().sessions()).isEqualTo(Limits.DEFAULT.sessions());
     }

@@ -254,6 +254,15 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
     }
 
     @Test
+    void renumbersLargeRowidsInSqlitesOwnTables() throws Exception {
+        assertCanBeUsed(file(
+                "CREATE TABLE counted(id INTEGER PRIMARY KEY AUTOINCREMENT)",
+                "INSERT INTO counted VALUES(7)",
+                "UPDATE sqlite_sequence SET rowid = 9223372036854775806"));
+        assertThat(sql.rows("SELECT rowid, seq FROM sqlite_sequence")).containsExactly(List.of(1L, 7L));
+    }
+
+    @Test
     void likeMayBePartOfASchema() throws Exception {
         assertCanBeUsed(file(
                 "CREATE INDEX i ON t(b) WHERE b LIKE 'x%'",

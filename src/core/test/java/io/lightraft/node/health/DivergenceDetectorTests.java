@@ -187,4 +187,32 @@ class DivergenceDetectorTests {
                 .as("a difference, although one node is silent")
                 .isFalse();
     }
+
+    @Test
+    void warnsWhileMembersRunDifferentReleasesOfSqlite() {
+        lead(7, "a");
+        assertThat(detector.engines(id -> true))
+                .as("until the connected members have reported")
+                .isNull();
+        report(2, 7, "a");
+        assertThat(detector.engines(id -> id != 3)).isEqualTo(ENGINE);
+
+        detector.received(3, new Frame.Hash(false, 7, "a", "3.55.0.0 amd64"), false);
+        assertThat(quarantine.alarm()).contains("this node has 3.53", "node 2 has 3.55.0.");
+        assertThat(detector.engines(id -> true)).isEqualTo("3.53 amd64 and 3.55.0.0 amd64");
+
+        report(3, 7, "a");
+        assertThat(quarantine.alarm()).isNull();
+    }
+
+    @Test
+    void anIdleClusterStillRepeatsItsRoundNowAndThen() {
+        lead(7, "a");
+        report(2, 7, "a");
+        report(3, 7, "a");
+        for (int i = 0; i < 10; i++) {
+            detector.openRound(7);
+        }
+        assertThat(sent).hasSize(3);
+    }
 }

@@ -136,6 +136,15 @@ class StateFormatTests {
         }
     }
 
+    @Test
+    void format5IsWhatItWas() throws Exception {
+        Command raise = new Command.RaiseRules(5, "3.55.0.0 amd64");
+        Golden fifth = Golden.of("state-5.txt");
+        fifth.assertEqual(Map.of("raise-rules", Golden.hex(CommandCodec.encode(raise))));
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(fifth.bytes("raise-rules"))))
+                .isEqualTo(raise);
+    }
+
     private static Map<String, String> tables(SqliteStateMachine machine) throws SQLException {
         Map<String, String> tables = new TreeMap<>();
         try (WriteConnection writer = new WriteConnection(machine.file(), machine.limits())) {

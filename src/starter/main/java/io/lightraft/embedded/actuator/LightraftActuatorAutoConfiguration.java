@@ -1,5 +1,6 @@
 package io.lightraft.embedded.actuator;
 
+import io.lightraft.app.meter.DivergenceHealth;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
 import io.lightraft.app.meter.TransactionMeters;
@@ -7,6 +8,7 @@ import io.lightraft.app.meter.TransportMeters;
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.embedded.LightraftAutoConfiguration;
 import io.lightraft.node.Replica;
+import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.transport.HttpTransport;
@@ -38,6 +40,11 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
     /** The status is no bean, because Spring Cloud Function takes every Supplier bean for one of the application's. */
     LightraftActuatorAutoConfiguration(EmbeddedNode node) {
         super(node::lastStatus);
+    }
+
+    @Bean
+    HealthIndicator divergenceHealthIndicator(EmbeddedNode node) {
+        return new DivergenceHealth(() -> node.part(Quarantine.class));
     }
 
     @Bean

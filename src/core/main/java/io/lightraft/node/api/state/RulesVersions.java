@@ -1,8 +1,8 @@
 package io.lightraft.node.api.state;
 
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 
 /**
  * Which versions of the rules a state machine knows for applying commands, and which is in force. A release that
@@ -18,9 +18,18 @@ import java.util.function.IntSupplier;
  *     is in force, except as the first command of a new cluster, which then starts with that version
  * @param isNew whether no command was applied yet. The first leader proposes one at once, because until then two
  *     clusters started by the same nodes can't be told apart. Thread-safe
+ * @param isPreparedFor whether the state was last prepared for these engines. If not, the command of the version in
+ *     force prepares it. Thread-safe
  */
-public record RulesVersions(int newest, IntSupplier inForce, IntFunction<byte[]> raise, BooleanSupplier isNew) {
+public record RulesVersions(
+        int newest, IntSupplier inForce, Raise raise, BooleanSupplier isNew, Predicate<String> isPreparedFor) {
+
+    public interface Raise {
+        /** Builds the command, given the members' distinct {@linkplain StateHashes#engine engines}, or "" if unknown. */
+        byte[] command(int version, String engines);
+    }
 
     /** The versions of a state machine whose rules have never changed. */
-    public static final RulesVersions FIRST = new RulesVersions(1, () -> 1, version -> new byte[0], () -> false);
+    public static final RulesVersions FIRST =
+            new RulesVersions(1, () -> 1, (version, engines) -> new byte[0], () -> false, engines -> true);
 }

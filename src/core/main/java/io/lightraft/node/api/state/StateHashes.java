@@ -38,4 +38,9 @@ public interface StateHashes {
      * @param listener gets an index and the hash of all content as of that index, on a thread of the state machine
      */
     void onContent(BiConsumer<Long, String> listener);
+
+    /** Returns the command that makes every node hash its content; empty if there is none. */
+    default byte[] contentCommand() {
+        return new byte[0];
+    }
 }

@@ -1,0 +1,97 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.node.api.state.EntryHeader;
+import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.RecordedStatement.Moment;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.text.Token;
+import java.sql.SQLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/**
+ * Records the rules and the releases of SQLite that the members run, and rebuilds the indexes on expressions when they
+ * change. Such an index holds the answers of the functions that built it, and misses rows once those answers differ.
+ * Confined to the apply worker.
+ */
+final class EngineChange {
+
+    private static final Logger log = LoggerFactory.getLogger(EngineChange.class);
+
+    private static final String REGISTRY_NAME = "engines";
+
+    /** Before these rules, the writer has the functions of the previous SQLite until it is reopened. */
+    private static final int HAS_CURRENT_FUNCTIONS = 4;
+
+    /** Lists the partial indexes, and those on an expression or a virtual column. */
+    private static final String COMPUTED_INDEXES = """
+            SELECT i.name FROM main.sqlite_schema AS t, pragma_index_list(t.name, 'main') AS i
+            WHERE t.type = 'table' AND t.rootpage > 0 AND (i.partial OR EXISTS(
+                SELECT 1 FROM pragma_index_xinfo(i.name, 'main') AS x WHERE x.cid = -2
+                    OR x.cid IN (SELECT cid FROM pragma_table_xinfo(t.name, 'main') WHERE hidden = 2)))
+            ORDER BY 1""";
+
+    private EngineChange() {}
+
+    /** Returns the record as of the last time that the file was opened; empty if there is none. Thread-safe. */
+    static String recorded(OpenDatabase database) {
+        return database.registry().getOrDefault(REGISTRY_NAME, "");
+    }
+
+    /** Whether these engines are on record with the rules in force, or those rules keep no record. Thread-safe. */
+    static boolean isRecorded(OpenDatabase database, String engines) {
+        int rules = database.rulesVersion();
+        return !new Rules(rules).recordEngines() || record(rules, engines).equals(recorded(database));
+    }
+
+    private static String record(int rules, String engines) {
+        return "rules " + rules + ", SQLite " + engines;
+    }
+
+    /**
+     * Applies the engines of a {@code RaiseRules} command, within its transaction. If the writer's functions are still
+     * the old ones, nothing is recorded, and so the leader sends the command again.
+     */
+    static void apply(OpenDatabase database, int rules, String engines, EntryHeader header) throws SQLException {
+        String record = record(rules, engines);
+        boolean mayRebuild =
+                database.rulesVersion() >= HAS_CURRENT_FUNCTIONS || InternalTables.isIncomplete(database.lineage());
+        if (engines.isEmpty() || !mayRebuild || record.equals(recorded(database))) {
+            return;
+        }
+        InternalTables.register(database.writer(), REGISTRY_NAME, record);
+        Rowids.lowerInSystemTables(database.writer().connection());
+        database.executor().start(SessionValues.NONE, 0);
+        for (String index : database.writer().jdbc().queryForList(COMPUTED_INDEXES, String.class)) {
+            rebuild(database.executor(), Token.quoted(index), new Moment(header.clockMillis(), header.seed()));
+        }
+    }
+
+    /** A failure is no result of the entry, because it may depend on this node's SQLite. */
+    private static void rebuild(CommandExecutor executor, String index, Moment moment) throws SQLException {
+        try {
+            StatementResult result =
+                    executor.repeat(new RecordedStatement(Statement.of("REINDEX main." + index), moment));
+            if (result instanceof StatementResult.Failed failed) {
+                log.warn(
+                        "the index {} can't be rebuilt for the new release, and may miss rows: {}. Fix its rows and run"
+                                + " REINDEX, or drop it",
+                        index,
+                        failed.message());
+            } else {
+                log.info("rebuilt the index {} for the new release", index);
+            }
+        } catch (CommandExecutor.TransactionLost lost) {
+            throw new SQLiteException(
+                    "can't rebuild the index " + index + ": " + lost.failure.message(),
+                    lost.failure.code() == SqlErrors.FULL ? SQLiteErrorCode.SQLITE_FULL : SQLiteErrorCode.SQLITE_ERROR);
+        }
+    }
+}

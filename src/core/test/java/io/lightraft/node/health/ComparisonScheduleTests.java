@@ -1,0 +1,67 @@
+package io.lightraft.node.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class ComparisonScheduleTests {
+
+    private static final long HOUR = 3_600_000;
+
+    private final List<CompletableFuture<Void>> started = new ArrayList<>();
+    private long lastCompared;
+
+    private ComparisonSchedule schedule(long intervalMillis) {
+        ComparisonSchedule schedule = new ComparisonSchedule(intervalMillis, () -> lastCompared, () -> {
+            started.add(new CompletableFuture<>());
+            return started.get(started.size() - 1);
+        });
+        schedule.tick(0, false, false);
+        return schedule;
+    }
+
+    @Test
+    void aNewLeaderStartsAnOverdueComparisonOnce() {
+        ComparisonSchedule schedule = schedule(HOUR);
+        schedule.tick(HOUR, false, false);
+        assertThat(started).isEmpty();
+        schedule.tick(HOUR + 1, true, false);
+        schedule.tick(HOUR + 2, true, false);
+        assertThat(started).hasSize(1);
+    }
+
+    @Test
+    void anyComparisonRestartsTheInterval() {
+        ComparisonSchedule schedule = schedule(HOUR);
+        lastCompared = 7;
+        schedule.tick(10, true, false);
+        schedule.tick(HOUR + 9, true, false);
+        assertThat(started).isEmpty();
+        schedule.tick(HOUR + 10, true, false);
+        assertThat(started).hasSize(1);
+    }
+
+    @Test
+    void retriesAFailedProposalAfterAMinute() {
+        ComparisonSchedule schedule = schedule(HOUR);
+        schedule.tick(HOUR, true, false);
+        started.get(0).completeExceptionally(new IllegalStateException("no quorum"));
+        schedule.tick(HOUR + 60_000, true, false);
+        assertThat(started).hasSize(2);
+    }
+
+    @Test
+    void zeroTurnsItOff() {
+        schedule(0).tick(1000 * HOUR, true, false);
+        assertThat(started).isEmpty();
+    }
+
+    @Test
+    void aHealedFollowerStartsOneAtOnce() {
+        schedule(HOUR).tick(1, false, true);
+        assertThat(started).hasSize(1);
+    }
+}
