@@ -41,6 +41,13 @@ final class ScriptedDatabase {
     private static final Pattern CREATES_VIEW =
             Pattern.compile("CREATE\\s+(TEMP\\s+|TEMPORARY\\s+)?(VIEW|TRIGGER)\\b", Pattern.CASE_INSENSITIVE);
 
+    /** Whether an INSERT into a table may store what a function in the schema returns. A virtual column alone doesn't. */
+    private static final String STORES_COMPUTED_VALUES = """
+            SELECT EXISTS(SELECT 1 FROM pragma_table_xinfo(?1) WHERE hidden = 3 OR instr(dflt_value, '('))
+                OR EXISTS(SELECT 1 FROM sqlite_schema WHERE tbl_name = ?1 COLLATE NOCASE AND type <> 'table' AND sql NOT NULL)
+                OR EXISTS(SELECT 1 FROM pragma_index_list(?1) AS i, pragma_index_info(i.name) AS x, pragma_table_xinfo(?1) AS c
+                    WHERE c.cid = x.cid AND c.hidden)""";
+
     private final SQLiteConnection connection;
     private final Script script;
     /** The sizes of the views and tables that the script has created. */
@@ -240,17 +247,25 @@ final class ScriptedDatabase {
                         + SqlErrors.message(e));
             } else if ((creates || head.verb().equals("INSERT"))
                     && SqlLexer.tokens(sql).stream().noneMatch(token -> token.isWord("SELECT"))) {
-                executeWithStandIns(sql);
+                // SQLite says "unknown function" if the schema calls it, and "no such function" if the statement does.
+                boolean unused = !creates
+                        && SqlErrors.message(e).startsWith("unknown function")
+                        && SqliteConnections.number(
+                                        SqliteConnections.jdbc(connection),
+                                        STORES_COMPUTED_VALUES,
+                                        String.valueOf(head.table()))
+                                == 0;
+                executeWithStandIns(sql, unused ? StandIns.Behavior.GUESS : StandIns.Behavior.STORE);
             } else {
                 throw e;
             }
         }
     }
 
-    private void executeWithStandIns(String sql) throws SQLException {
+    private void executeWithStandIns(String sql, StandIns.Behavior behavior) throws SQLException {
         long ignored = SqliteConnections.number(SqliteConnections.jdbc(connection), "PRAGMA ignore_check_constraints");
         SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = 1");
-        try (StandIns standIns = new StandIns(connection, StandIns.Behavior.STORE)) {
+        try (StandIns standIns = new StandIns(connection, behavior)) {
             standIns.run(() -> SqliteConnections.execute(connection, sql));
         } finally {
             SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = " + ignored);

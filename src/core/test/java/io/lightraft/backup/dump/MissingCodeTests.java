@@ -86,6 +86,19 @@ class MissingCodeTests extends ForeignDatabaseTestSupport {
         }
     }
 
+    @Test
+    void aDumpMayHaveAVirtualColumnOfAMissingFunctionButNoStoredOne() throws Exception {
+        String dump = "CREATE TABLE g(a UNIQUE, b AS (app(a)) %s); INSERT INTO g(a) VALUES(1);";
+        load(Files.writeString(directory.resolve("dump.sql"), dump.formatted("VIRTUAL")));
+        assertThat(sql.rows("SELECT a FROM g")).containsExactly(List.of(1L));
+        for (String stored : List.of("STORED", "UNIQUE")) {
+            Path script = Files.writeString(directory.resolve("dump.sql"), dump.formatted(stored));
+            assertThatThrownBy(() -> load(script))
+                    .isInstanceOf(SqlFailure.class)
+                    .hasMessageContaining("function: app");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"spatial(x)", "fts4(x, tokenize=icu)"})
     void dropsAVirtualTableThatCannotBeOpened(String module) throws Exception {
