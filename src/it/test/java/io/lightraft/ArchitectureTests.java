@@ -290,9 +290,14 @@ class ArchitectureTests {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule onlyTransportAndPlacesOfBackupsUseOkHttp = noClasses()
+    static final ArchRule onlyHttpClientsUseOkHttp = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "node.transport..", ROOT + "common.tls", ROOT + "backup.store..")
+            .resideOutsideOfPackages(
+                    ROOT + "node.transport..",
+                    ROOT + "common..",
+                    ROOT + "backup.store..",
+                    ROOT + "server..",
+                    ROOT + "cli..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("okhttp3..", "okio..", "kotlin..")

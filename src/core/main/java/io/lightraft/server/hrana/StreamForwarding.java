@@ -10,28 +10,20 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
-import org.jspecify.annotations.Nullable;
+import okhttp3.Call;
+import okhttp3.Headers;
+import okhttp3.Response;
 
 /** Forwards requests to the node that has their stream, and returns the replies. Thread-safe. */
 final class StreamForwarding {
 
     private static final String FORWARDED = "Lightraft-Forwarded";
-    private static final long POLL_SECONDS = 1;
+
     private static final int PIECE_BYTES = 8192;
 
     private final Supplier<ReplicaStatus> status;
@@ -55,45 +47,37 @@ final class StreamForwarding {
             throw ClientStreams.expired(); // the nodes don't agree on who is who
         }
         URI seen = URI.create(StreamUrl.ofServer(request).toUriString());
-        HttpRequest.Builder forwarded;
-        try {
-            forwarded = client.toSamePath(address(node), request);
-        } catch (IOException e) {
-            throw failure(node, e);
-        }
-        forwarded
-                .header(FORWARDED, "1")
-                .header("X-Forwarded-Proto", seen.getScheme())
-                .header("X-Forwarded-Host", seen.getRawAuthority())
-                .POST(BodyPublishers.ofByteArray(body));
+        Headers.Builder headers = new Headers.Builder()
+                .add(FORWARDED, "1")
+                .add("X-Forwarded-Proto", seen.getScheme())
+                .addUnsafeNonAscii("X-Forwarded-Host", seen.getRawAuthority());
         for (String name : List.of(RequestOptions.KEY_HEADER, RequestOptions.CLIENT_HEADER)) {
             String value = request.getHeader(name);
             if (value != null) {
-                forwarded.header(name, value);
+                headers.addUnsafeNonAscii(name, value);
             }
         }
-        CompletableFuture<HttpResponse<InputStream>> answer =
-                client.http().sendAsync(forwarded.build(), BodyHandlers.ofInputStream());
-        Runnable answered = clients.watch(
-                request,
-                () -> {
-                    answer.cancel(true);
-                    endBody(answer);
-                },
-                () -> {
-                    if (isLost(node)) {
-                        endBody(answer);
-                    }
-                });
-        try {
-            HttpResponse<InputStream> reply = await(node, answer);
-            response.setStatus(reply.statusCode());
-            reply.headers().firstValue("Content-Type").ifPresent(response::setContentType);
-            passOn(node, reply.body(), response);
-        } catch (CancellationException e) {
-            throw new IOException("the client is gone", e);
+        Call call = client.forward(address(node), request, headers, body);
+        Thread waiting = Thread.currentThread(); // interrupted at shutdown, which doesn't end a read from a socket
+        Runnable answered = clients.watch(request, call::cancel, () -> {
+            if (isLost(node) || waiting.isInterrupted()) {
+                call.cancel();
+            }
+        });
+        try (Response reply = execute(node, call)) {
+            response.setStatus(reply.code());
+            response.setContentType(reply.header("Content-Type"));
+            passOn(node, reply.body().byteStream(), response);
         } finally {
             answered.run();
+        }
+    }
+
+    private static Response execute(NodeId node, Call call) {
+        try {
+            return call.execute();
+        } catch (IOException e) {
+            throw failure(node, e);
         }
     }
 
@@ -121,17 +105,6 @@ final class StreamForwarding {
         }
     }
 
-    /** Closes the body of an answer that has begun, so that a read from it ends. */
-    private static void endBody(CompletableFuture<HttpResponse<InputStream>> answer) {
-        if (answer.isDone() && !answer.isCompletedExceptionally()) {
-            try {
-                answer.join().body().close();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
-
     /**
      * Whether the cluster reports a node as unreachable. A machine that has lost its power or its network closes no
      * connection, so there is no other sign.
@@ -139,25 +112,6 @@ final class StreamForwarding {
     private boolean isLost(NodeId node) {
         return status.get().members().stream()
                 .anyMatch(some -> some.member().nodeId().equals(node) && Boolean.FALSE.equals(some.reachable()));
-    }
-
-    private HttpResponse<InputStream> await(NodeId node, CompletableFuture<HttpResponse<InputStream>> answer)
-            throws IOException {
-        while (true) {
-            try {
-                return answer.get(POLL_SECONDS, TimeUnit.SECONDS);
-            } catch (ExecutionException e) {
-                throw failure(node, e.getCause());
-            } catch (TimeoutException e) {
-                if (isLost(node)) {
-                    answer.cancel(true);
-                    throw failure(node, e);
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("this node is shutting down", e);
-            }
-        }
     }
 
     private String address(NodeId node) {
@@ -169,7 +123,7 @@ final class StreamForwarding {
                 .httpAddress();
     }
 
-    private static HranaException failure(NodeId node, @Nullable Throwable cause) {
+    private static HranaException failure(NodeId node, IOException cause) {
         String named = "node " + node + ", which has this stream, ";
         HranaError error;
         if (cause instanceof ConnectException) {
