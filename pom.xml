@@ -38,6 +38,7 @@
     <tomcat.version>11.0.30</tomcat.version>
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <night-config.version>3.8.3</night-config.version>
+    <picocli.version>4.7.7</picocli.version>
     <!-- The last CodeMirror series that needs no bundler. -->
     <codemirror.version>5.65.19</codemirror.version>
     <uplot.version>1.6.30</uplot.version>

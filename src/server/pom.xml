@@ -51,6 +51,12 @@
       <artifactId>toml</artifactId>
       <version>${night-config.version}</version>
     </dependency>
+    <!-- Parses the commands' arguments and prints their help. Starting a node doesn't load it. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+    </dependency>
     <!-- The console's SQL editor and plots: scripts that run as they are, without a build step. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>

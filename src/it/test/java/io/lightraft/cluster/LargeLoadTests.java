@@ -2,8 +2,7 @@ package io.lightraft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.cli.remote.BackupCommand;
-import io.lightraft.cli.remote.LoadCommand;
+import io.lightraft.cli.Commands;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -11,7 +10,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,13 +40,14 @@ class LargeLoadTests {
         try (LocalCluster cluster = new LocalCluster(directory, 10_000)) {
             cluster.startAll();
             cluster.awaitLeader();
-            assertThat(new LoadCommand(System.err).run(List.of(address(cluster, 0), file.toString()), name -> null))
+            assertThat(Commands.run(System.out, System.err, name -> null, "load", address(cluster, 0), file.toString()))
                     .isZero();
 
             assertThat(cluster.http(1).post("/admin/verify?timeout=50s", "").text())
                     .contains("\"equal\":true,\"unanswered\":[]");
             Path backup = directory.resolve("backup.sqlite");
-            assertThat(new BackupCommand(System.err).run(List.of(address(cluster, 2), backup.toString()), name -> null))
+            assertThat(Commands.run(
+                            System.out, System.err, name -> null, "backup", address(cluster, 2), backup.toString()))
                     .isZero();
             try (Connection plain = DriverManager.getConnection("jdbc:sqlite:" + backup);
                     Statement statement = plain.createStatement()) {

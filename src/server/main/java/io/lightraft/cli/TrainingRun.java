@@ -1,70 +1,57 @@
 package io.lightraft.cli;
 
 import io.lightraft.cli.command.ExitCode;
+import io.lightraft.cli.command.Subcommand;
+import io.lightraft.common.HttpClients;
 import io.lightraft.node.api.Deadline;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.net.ServerSocket;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import okhttp3.ConnectionPool;
+import okhttp3.ConnectionSpec;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
 import org.springframework.util.FileSystemUtils;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /**
  * The command {@code train [SECONDS]}: runs two nodes with temporary data for a moment, so that the JVM can archive the
  * classes that a node needs and start faster next time. See {@code src/server/main/dist/bin/lightraft}.
  */
-public final class TrainingRun {
-
-    public static final String NAME = "train";
-
-    public static final String USAGE = """
-            train    has Java archive the classes that a node needs, for faster starts: give it to bin/lightraft""";
+@Command(
+        name = "train",
+        description = "Archive the classes that a node needs, for faster starts. Run it through bin/lightraft.")
+public final class TrainingRun extends Subcommand {
 
     private static final int NODES = 2;
     private static final int CLIENTS = 8;
     private static final List<String> TRANSACTION_MODES = List.of("DEFERRED", "IMMEDIATE", "CONCURRENT", "READONLY");
     private static final Pattern BATON = Pattern.compile("\"baton\":(\"[^\"]*\")");
 
-    private final PrintStream errors;
-    private final String seconds;
+    @Parameters(paramLabel = "SECONDS", description = "How long to run under load. Default: as briefly as possible.")
+    private List<Long> seconds = List.of(0L);
 
-    /**
-     * Creates the command.
-     *
-     * @param arguments the number of seconds to run under load; empty for the shortest possible run
-     */
-    public TrainingRun(PrintStream errors, List<String> arguments) {
-        this.errors = errors;
-        this.seconds = arguments.isEmpty() ? "0" : arguments.get(0);
-    }
-
-    /**
-     * Runs the training.
-     *
-     * @return the exit code: 0 on success, or 1 with the reason printed
-     */
-    public int run() throws IOException {
-        Duration underLoad;
-        try {
-            underLoad = Duration.ofSeconds(Math.max(0, Long.parseLong(seconds)));
-        } catch (NumberFormatException e) {
-            errors.println(NAME + " takes a number of seconds, but got \"" + seconds + "\"");
-            return ExitCode.FAILED;
-        }
+    @Override
+    protected int run() throws IOException {
         Path directory = Files.createTempDirectory("lightraft-train-");
         Launcher launcher = new Launcher(errors);
+        OkHttpClient http = HttpClients.builder(Duration.ZERO)
+                .connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
+                .connectionPool(new ConnectionPool(CLIENTS, 1, TimeUnit.MINUTES))
+                .build();
         try {
             List<Integer> ports = freePorts(3 * NODES);
             Path file = Files.writeString(directory.resolve("lightraft.toml"), toml(directory, ports));
@@ -76,13 +63,13 @@ public final class TrainingRun {
             }
             String[] urls = {"http://127.0.0.1:" + ports.get(2), "http://127.0.0.1:" + ports.get(5)};
             for (String url : urls) {
-                send(url + "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
-                send(url + "/actuator/health", "");
+                send(http, url + "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
+                send(http, url + "/actuator/health", "");
             }
-            Deadline end = Deadline.in(underLoad);
+            Deadline end = Deadline.in(Duration.ofSeconds(Math.max(0, seconds.get(0))));
             IntStream.range(0, CLIENTS)
                     .mapToObj(client -> CompletableFuture.runAsync(
-                            () -> use(urls[client % NODES], end), task -> new Thread(task).start()))
+                            () -> use(http, urls[client % NODES], end), task -> new Thread(task).start()))
                     .toList()
                     .forEach(CompletableFuture::join);
             return ExitCode.DONE;
@@ -93,13 +80,13 @@ public final class TrainingRun {
     }
 
     /** Sends typical application requests until the time is up. */
-    private static void use(String url, Deadline end) {
+    private static void use(OkHttpClient http, String url, Deadline end) {
         try {
             do {
-                send(url + "/db/execute", "[[\"INSERT INTO t(b) VALUES(?)\", \"x\"]]");
-                send(url + "/db/query?level=linearizable", "[[\"SELECT * FROM t WHERE a = ?\", 1]]");
+                send(http, url + "/db/execute", "[[\"INSERT INTO t(b) VALUES(?)\", \"x\"]]");
+                send(http, url + "/db/query?level=linearizable", "[[\"SELECT * FROM t WHERE a = ?\", 1]]");
                 for (String mode : TRANSACTION_MODES) {
-                    transaction(url, mode);
+                    transaction(http, url, mode);
                 }
             } while (!end.hasPassed());
         } catch (IOException e) {
@@ -108,12 +95,12 @@ public final class TrainingRun {
     }
 
     /** Runs a transaction as the JDBC driver does, with a request for each statement. Failures train the JVM as well. */
-    private static void transaction(String url, String mode) throws IOException {
+    private static void transaction(OkHttpClient http, String url, String mode) throws IOException {
         String insert = "INSERT INTO t(b) VALUES(?)";
-        String baton = cursor(url, "null", step("BEGIN " + mode), step("SELECT * FROM t WHERE a = ?"));
-        baton = cursor(url, baton, step(mode.equals("READONLY") ? "SELECT ?" : insert));
-        baton = cursor(url, baton, step("COMMIT"));
-        send(url + "/v3/pipeline", "{\"baton\":" + baton + ",\"requests\":[{\"type\":\"close\"}]}");
+        String baton = cursor(http, url, "null", step("BEGIN " + mode), step("SELECT * FROM t WHERE a = ?"));
+        baton = cursor(http, url, baton, step(mode.equals("READONLY") ? "SELECT ?" : insert));
+        baton = cursor(http, url, baton, step("COMMIT"));
+        send(http, url + "/v3/pipeline", "{\"baton\":" + baton + ",\"requests\":[{\"type\":\"close\"}]}");
     }
 
     private static String step(String sql) {
@@ -122,9 +109,9 @@ public final class TrainingRun {
     }
 
     /** Sends steps to a stream, and returns its next baton as JSON. */
-    private static String cursor(String url, String baton, String... steps) throws IOException {
+    private static String cursor(OkHttpClient http, String url, String baton, String... steps) throws IOException {
         String body = "{\"baton\":" + baton + ",\"batch\":{\"steps\":[" + String.join(",", steps) + "]}}";
-        Matcher next = BATON.matcher(send(url + "/v3/cursor", body));
+        Matcher next = BATON.matcher(send(http, url + "/v3/cursor", body));
         return next.find() ? next.group(1) : "null";
     }
 
@@ -152,15 +139,16 @@ public final class TrainingRun {
     }
 
     /** Sends a POST with this body, or a GET if the body is empty, and returns the response. */
-    private static String send(String url, String body) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(url).toURL().openConnection();
+    private static String send(OkHttpClient http, String url, String body) throws IOException {
+        Request.Builder request = new Request.Builder().url(url);
         if (!body.isEmpty()) {
-            connection.setDoOutput(true);
-            connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+            request.post(RequestBody.create(body, null));
         }
-        try (InputStream answer = connection.getInputStream()) {
-            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+        try (Response response = http.newCall(request.build()).execute()) {
+            if (!response.isSuccessful()) {
+                throw new IOException(url + " returned status " + response.code());
+            }
+            return response.body().string();
         }
     }
 }

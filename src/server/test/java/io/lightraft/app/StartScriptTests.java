@@ -49,8 +49,13 @@ class StartScriptTests {
     }
 
     private List<String> options(String version, String variable, String given) throws Exception {
+        return options(version, variable, given, "0");
+    }
+
+    private List<String> options(String version, String variable, String given, String arguments) throws Exception {
         Files.writeString(directory.resolve("java/release"), "JAVA_VERSION=\"" + version + "\"\n");
-        ProcessBuilder start = new ProcessBuilder("sh", script.toString(), "0");
+        ProcessBuilder start = new ProcessBuilder("sh", script.toString());
+        start.command().addAll(List.of(arguments.split(" ")));
         start.environment().put("JAVA_HOME", directory.resolve("java").toString());
         start.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS"));
         start.environment().put(variable, given);
@@ -86,6 +91,13 @@ class StartScriptTests {
 
         String last = named.substring(named.lastIndexOf(' ') + 1);
         assertThat(options).doesNotContain("-XX:+UseSerialGC").containsSubsequence("-Xms32m", last);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--version", "--help", "train -h"})
+    void printsHelpAndVersionWithoutTraining(String arguments) throws Exception {
+        assertThat(options("17.0.15", "JDK_JAVA_OPTIONS", "", arguments)).endsWith(arguments.split(" "));
+        assertThat(directory.resolve("home")).isDirectoryNotContaining("glob:**.jsa");
     }
 
     @Test

@@ -1,45 +1,72 @@
 package io.lightraft.cli.backup;
 
-import io.lightraft.app.config.FileErrors;
-import io.lightraft.app.config.StartupException;
+import io.lightraft.app.config.BackupConfig;
+import io.lightraft.app.config.ClusterConfig;
+import io.lightraft.app.config.ConfigFile;
 import io.lightraft.backup.restore.RestoreProgress;
-import io.lightraft.cli.command.ExitCode;
-import java.io.IOException;
-import java.io.PrintStream;
+import io.lightraft.backup.store.api.PlaceSettings;
+import io.lightraft.cli.command.Subcommand;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
-/** Common code of {@code restore} and {@code backups}: prints their progress, and failures in one line. */
-final class ArchiveCommand {
+/** Common code of the commands that use the continuous backup: finds its location, and prints progress. */
+abstract class ArchiveCommand extends Subcommand {
 
-    interface Work {
-
-        /** Does the work, and returns the exit code. */
-        int run() throws IOException;
-    }
+    static final String LOCATION =
+            "LOCATION is a folder or s3://BUCKET/PREFIX. Default: the one in [backup] of lightraft.toml.";
 
     private static final long BETWEEN_LINES_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final String name;
-    private final PrintStream errors;
+    @Option(
+            names = "--endpoint",
+            paramLabel = "URL",
+            description = "The object store's URL. Overrides endpoint in [backup].")
+    private @Nullable String endpoint;
+
+    @Option(
+            names = "--region",
+            paramLabel = "REGION",
+            description = "The object store's region. Overrides region in [backup].")
+    private @Nullable String region;
+
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description = "The backup's encryption key. Overrides keyFile in [backup].")
+    private @Nullable String keyFile;
+
     private long shownNanos = System.nanoTime();
     private boolean isLineOpen;
 
-    ArchiveCommand(String name, PrintStream errors) {
-        this.name = name;
-        this.errors = errors;
+    /** Returns the given location, or the one in {@code lightraft.toml} if it is null, with the options applied. */
+    PlaceSettings place(@Nullable String location) {
+        PlaceSettings place = location == null ? configuredPlace() : new PlaceSettings(location, null, null, null);
+        return new PlaceSettings(
+                place.to(),
+                endpoint == null ? place.endpoint() : endpoint,
+                region == null ? place.region() : region,
+                keyFile == null ? place.keyFile() : path(keyFile));
     }
 
-    int run(Work work) {
-        try {
-            return work.run();
-        } catch (StartupException e) {
-            endLine();
-            errors.println(e.getMessage());
-        } catch (IOException | RuntimeException e) {
-            endLine();
-            errors.println(name + " failed: " + FileErrors.reason(e));
+    private PlaceSettings configuredPlace() {
+        ClusterConfig cluster = ConfigFile.load(configFile());
+        BackupConfig backup = cluster.backup();
+        if (backup == null) {
+            throw usageError(cluster.file() + " has no [backup] section. Pass the backup's location as an argument.");
         }
-        return ExitCode.FAILED;
+        return backup.place();
+    }
+
+    /** Returns the cluster's name from {@code lightraft.toml}, or "" if a location was given. */
+    String clusterName(@Nullable String location) {
+        return location == null ? ConfigFile.load(configFile()).name() : "";
+    }
+
+    @Override
+    protected String describe(Exception failure) {
+        endLine();
+        return super.describe(failure);
     }
 
     /** Returns a listener that prints the progress once a second, overwriting the same line. */

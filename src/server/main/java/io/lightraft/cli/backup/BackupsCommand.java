@@ -2,7 +2,6 @@ package io.lightraft.cli.backup;
 
 import static io.lightraft.backup.restore.Restore.time;
 
-import io.lightraft.app.config.StartupException;
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
@@ -14,87 +13,66 @@ import io.lightraft.backup.restore.StatementSearch;
 import io.lightraft.backup.store.Places;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceException;
-import io.lightraft.cli.command.CommandLine;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.sql.connection.NativeLibrary;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code backups [PLACE]}: lists what can be restored. {@code --around TIME} lists the statements that ran
+ * The command {@code backups [LOCATION]}: lists what can be restored. {@code --around TIME} lists the statements that ran
  * then, and {@code --check} proves by a restore that the backup is good.
  */
-public final class BackupsCommand {
+@Command(name = "backups", description = "List the continuous backups, or verify them.")
+public final class BackupsCommand extends ArchiveCommand {
 
-    public static final String NAME = "backups";
+    private static final String NO_COPY = " has no copy of the database yet, so nothing can be restored from it";
 
-    private static final String AROUND = "--around";
-    private static final String BRANCH = "--branch";
-    private static final String CHECK = "--check";
+    @Parameters(paramLabel = "LOCATION", arity = "0..1", description = LOCATION)
+    private @Nullable String location;
 
-    private static final String NO_COPY = " has no copy of the state yet: nothing can be restored from it";
+    @Option(
+            names = "--around",
+            paramLabel = "TIME",
+            description = "List the statements that ran around TIME, with their log indexes.")
+    private @Nullable String time;
 
-    public static final String USAGE = """
-            backups [PLACE]                  from when to when there are backups, how large, proven when
-            backups [PLACE] --around TIME    which statements ran then, with their indexes
-            backups [PLACE] --check          whether all of it can be read, and a restore gives what the cluster had
-            --branch ID looks at one history only
-            PLACE is a folder or s3://BUCKET/PREFIX, with --endpoint URL, --region REGION, --key-file FILE as in [backup];
-            without PLACE, the one in [backup] of lightraft.toml, whose keys these options override""";
+    @Option(
+            names = "--check",
+            arity = "0",
+            description = "Verify that all files are readable and that a restore matches the cluster.")
+    private boolean check;
 
-    private final PrintStream out;
-    private final ArchiveCommand command;
+    @Option(names = "--branch", paramLabel = "ID", description = "Use only this branch of the backup's history.")
+    private @Nullable String branchId;
 
-    public BackupsCommand(PrintStream out, PrintStream errors) {
-        this.out = out;
-        this.command = new ArchiveCommand(NAME, errors);
-    }
-
-    /**
-     * Runs the command.
-     *
-     * @param properties looks up system properties, as for a node's start
-     * @return the exit code: 0 if there is a backup and it passes any requested check, or 1 with the reason printed
-     */
-    public int run(List<String> arguments, UnaryOperator<@Nullable String> properties) {
-        return command.run(() -> {
-            CommandLine line =
-                    CommandLine.of(arguments, USAGE, PlaceOfCluster.withOptions(AROUND, BRANCH), Set.of(CHECK));
-            String time = line.value(AROUND);
-            Long around = time == null ? null : TimeParser.millis(time);
-            if (line.words().size() > 1) {
-                throw new StartupException(USAGE);
+    @Override
+    protected int run() throws IOException {
+        Long around = time == null ? null : TimeParser.millis(time);
+        try (Place place = Places.open(place(location))) {
+            Archive archive = Archive.read(place);
+            List<Branch> branches = branchId == null
+                    ? archive.branches()
+                    : archive.find(branchId).stream().toList();
+            if (branches.isEmpty()) {
+                throw new IOException("there is no backup at " + place);
             }
-            String word = line.words().isEmpty() ? null : line.words().get(0);
-            try (Place place = Places.open(PlaceOfCluster.of(word, line, properties, USAGE))) {
-                Archive archive = Archive.read(place);
-                String branch = line.value(BRANCH);
-                List<Branch> branches = branch == null
-                        ? archive.branches()
-                        : archive.find(branch).stream().toList();
-                if (branches.isEmpty()) {
-                    throw new IOException("there is no backup at " + place);
-                }
-                if (line.flags().contains(CHECK)) {
-                    return check(place, branches);
-                }
-                if (around == null) {
-                    return list(place, branches);
-                }
-                String cluster = PlaceOfCluster.cluster(word, line, properties);
-                return around(place, ClusterChoice.among(place, branches, cluster), around);
+            if (check) {
+                return check(place, branches);
             }
-        });
+            return around == null
+                    ? list(place, branches)
+                    : around(place, ClusterChoice.among(place, branches, clusterName(location)), around);
+        }
     }
 
     private int list(Place place, List<Branch> branches) throws IOException {
@@ -192,12 +170,12 @@ public final class BackupsCommand {
 
     /** Reads all files, and tries a restore. */
     private boolean check(Place place, Branch branch, Path scratch) throws IOException {
-        Inspection inspection = Inspection.of(place, branch, command.progress());
+        Inspection inspection = Inspection.of(place, branch, progress());
         List<String> faults = new ArrayList<>(inspection.faults());
         CopyName proven = null;
         if (faults.isEmpty()) {
             try {
-                proven = new RestoreTrial(place, BackupOrigin.here("", ""), command.progress(), scratch)
+                proven = new RestoreTrial(place, BackupOrigin.here("", ""), progress(), scratch)
                         .run(branch)
                         .copy();
             } catch (IOException e) {
@@ -205,7 +183,7 @@ public final class BackupsCommand {
                 faults.add(String.valueOf(e.getMessage()));
             }
         }
-        command.endLine();
+        endLine();
         if (proven != null && branch.gaps().isEmpty()) {
             out.println("good: " + branch.id()
                     + ", all of it can be read, and a restore gives what the cluster had at index " + proven.index());

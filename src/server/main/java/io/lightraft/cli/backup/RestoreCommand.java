@@ -12,74 +12,66 @@ import io.lightraft.backup.restore.Target;
 import io.lightraft.backup.store.Places;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceSettings;
-import io.lightraft.cli.command.CommandLine;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.StartOptions;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.NativeLibrary;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/**
- * The command {@code restore}. {@code restore [PLACE] [--to TIME | --index N] FILE} makes a SQLite file from a backup.
- * {@code restore [PLACE] --node N} makes the data of node N, which is then a cluster of its own.
- */
-public final class RestoreCommand {
+/** The command {@code restore}: makes a SQLite file from a backup, or the data of a node that is then its own cluster. */
+@Command(
+        name = "restore",
+        customSynopsis = {
+            "lightraft restore [OPTIONS] [LOCATION] FILE",
+            "       lightraft restore [OPTIONS] [LOCATION] --node N"
+        },
+        description = "Restore a SQLite file, or a node's data, from the continuous backup.")
+public final class RestoreCommand extends ArchiveCommand {
 
-    public static final String NAME = "restore";
+    @Parameters(paramLabel = "[LOCATION] FILE", hideParamSyntax = true, description = LOCATION)
+    private List<String> words = new ArrayList<>();
 
-    private static final String TO = "--to";
-    private static final String INDEX = "--index";
-    private static final String BRANCH = "--branch";
-    private static final String NODE = "--node";
+    @Option(names = "--to", paramLabel = "TIME", description = "Restore the state at TIME. Default: the latest state.")
+    private @Nullable String time;
 
-    public static final String USAGE = """
-            restore [PLACE] [--to TIME | --index N] FILE        a SQLite file, of the newest state or an earlier one
-            restore [PLACE] [--to TIME | --index N] --node N    the data of node N, when all machines were lost
-            --branch ID chooses a history that the command backups lists
-            PLACE is a folder or s3://BUCKET/PREFIX, with --endpoint URL, --region REGION, --key-file FILE as in [backup];
-            without PLACE, the one in [backup] of lightraft.toml, whose keys these options override""";
+    @Option(names = "--index", paramLabel = "N", description = "Restore the state after log entry N.")
+    private @Nullable String index;
 
-    private final PrintStream out;
-    private final ArchiveCommand command;
+    @Option(
+            names = "--branch",
+            paramLabel = "ID",
+            description = "Use this branch of the backup's history, as listed by the command backups.")
+    private @Nullable String branch;
 
-    public RestoreCommand(PrintStream out, PrintStream errors) {
-        this.out = out;
-        this.command = new ArchiveCommand(NAME, errors);
+    @Option(
+            names = "--node",
+            paramLabel = "N",
+            description = "Restore the data of node N instead of a file, after all machines were lost.")
+    private @Nullable String nodeIndex;
+
+    @Override
+    protected int run() throws IOException {
+        return nodeIndex == null ? toFile(target()) : toNode(target());
     }
 
-    /**
-     * Runs the command.
-     *
-     * @param properties looks up system properties, as for a node's start
-     * @return the exit code: 0 on success, or 1 with the reason printed
-     */
-    public int run(List<String> arguments, UnaryOperator<@Nullable String> properties) {
-        return command.run(() -> {
-            CommandLine line =
-                    CommandLine.of(arguments, USAGE, PlaceOfCluster.withOptions(TO, INDEX, BRANCH, NODE), Set.of());
-            return line.value(NODE) == null ? toFile(line, properties) : toNode(line, properties);
-        });
-    }
-
-    private int toFile(CommandLine line, UnaryOperator<@Nullable String> properties) throws IOException {
-        Target target = target(line);
-        int words = line.words().size();
-        if (words < 1 || words > 2) {
-            throw new StartupException(USAGE);
+    private int toFile(Target target) throws IOException {
+        if (words.isEmpty() || words.size() > 2) {
+            throw usageError("Expected one file name, optionally after the backup's location.");
         }
-        String name = line.words().get(words - 1);
-        String word = words == 2 ? line.words().get(0) : null;
-        PlaceSettings from = PlaceOfCluster.of(word, line, properties, USAGE);
-        BackupOrigin here = BackupOrigin.here(PlaceOfCluster.cluster(word, line, properties), "");
-        Path file = CommandLine.path(name).toAbsolutePath();
+        String name = words.get(words.size() - 1);
+        String location = words.size() == 2 ? words.get(0) : null;
+        PlaceSettings from = place(location);
+        BackupOrigin here = BackupOrigin.here(clusterName(location), "");
+        Path file = path(name).toAbsolutePath();
         if (Files.exists(file)) {
             throw new StartupException(file + " is there already; name another file, or remove it first");
         }
@@ -91,7 +83,7 @@ public final class RestoreCommand {
         Path unfinished = directory.resolve(file.getFileName() + ".restoring");
         DatabaseCopies.delete(unfinished);
         try (Place place = Places.open(from)) {
-            RestoredState restored = restore(line, target, place, here, unfinished);
+            RestoredState restored = restore(target, place, here, unfinished);
             DatabaseCopies.removeInternalTables(unfinished);
             DatabaseCopies.place(unfinished, file);
             printResult(restored, name + " has");
@@ -101,14 +93,11 @@ public final class RestoreCommand {
         }
     }
 
-    private RestoredState restore(CommandLine line, Target target, Place place, BackupOrigin here, Path file)
-            throws IOException {
-        return new Restore(place, here, command.progress()).run(line.value(BRANCH), target, file);
+    private RestoredState restore(Target target, Place place, BackupOrigin here, Path file) throws IOException {
+        return new Restore(place, here, progress()).run(branch, target, file);
     }
 
-    private static Target target(CommandLine line) {
-        String time = line.value(TO);
-        String index = line.value(INDEX);
+    private Target target() {
         if (index == null) {
             return time == null ? Target.NEWEST : Target.time(TimeParser.millis(time));
         }
@@ -122,29 +111,27 @@ public final class RestoreCommand {
     }
 
     private void printResult(RestoredState restored, String what) {
-        command.endLine();
+        endLine();
         restored.remarks().forEach(out::println);
         out.println(what + " the state of index " + restored.index() + "; its newest write is of "
                 + Restore.time(restored.clockMillis()));
     }
 
-    private int toNode(CommandLine line, UnaryOperator<@Nullable String> properties) throws IOException {
-        Target target = target(line);
-        ClusterConfig cluster = ConfigFile.load(line.config(properties));
-        NodeConfig node = new StartOptions(Path.of(cluster.file()), line.value(NODE), List.of())
+    private int toNode(Target target) throws IOException {
+        ClusterConfig cluster = ConfigFile.load(configFile());
+        NodeConfig node = new StartOptions(Path.of(cluster.file()), nodeIndex, List.of())
                 .select(cluster, ThisMachine::find)
                 .get(0);
-        if (line.words().size() > 1) {
-            throw new StartupException("with --node there is no file to name\n" + USAGE);
+        if (words.size() > 1) {
+            throw usageError("--node cannot be combined with a file name.");
         }
-        PlaceSettings from =
-                PlaceOfCluster.of(line.words().isEmpty() ? null : line.words().get(0), line, properties, USAGE);
+        PlaceSettings from = place(words.isEmpty() ? null : words.get(0));
         NodeData data = new NodeData(cluster, node);
         data.requireNone();
         NativeLibrary.load(cluster.driver().directory());
         try (Place place = Places.open(from)) {
             RestoredState restored =
-                    data.make(file -> restore(line, target, place, BackupOrigin.here(cluster.name(), ""), file));
+                    data.make(file -> restore(target, place, BackupOrigin.here(cluster.name(), ""), file));
             printResult(restored, "node " + node.index() + " has");
             out.println(
                     "It is a cluster of its own now. If other nodes still serve the old one, don't start it, as both would"

@@ -6,49 +6,48 @@ import io.lightraft.backup.save.CopyProcess;
 import io.lightraft.backup.save.CopyUpload;
 import io.lightraft.backup.store.Places;
 import io.lightraft.backup.store.api.Place;
-import io.lightraft.cli.command.CommandLine;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.NativeLibrary;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The internal command with which a node stores a copy of its database in the backup. See {@link CopyProcess}. */
-public final class UploadCopyCommand {
+@Command(name = CopyProcess.COMMAND, hidden = true)
+public final class UploadCopyCommand extends ArchiveCommand {
 
-    private final PrintStream out;
+    @Parameters(arity = "3", paramLabel = "FILE FOLDER LOCATION", hideParamSyntax = true)
+    private List<String> words = new ArrayList<>();
 
-    public UploadCopyCommand(PrintStream out) {
-        this.out = out;
-    }
+    @Option(names = CopyProcess.CLUSTER)
+    private String cluster = "";
 
-    /**
-     * Stores the copy, runs a trial restore, and returns the exit code.
-     *
-     * @param arguments the file, the backup folder and the place, followed by options
-     */
-    public int run(List<String> arguments) {
-        CommandLine line = CommandLine.of(
-                arguments,
-                CopyProcess.COMMAND + " is for nodes",
-                PlaceOfCluster.withOptions(CopyProcess.CLUSTER, CopyProcess.LINEAGE, CopyProcess.CLOCK),
-                Set.of());
-        List<String> words = line.words();
+    @Option(names = CopyProcess.LINEAGE)
+    private String lineage = "";
+
+    @Option(names = CopyProcess.CLOCK)
+    private @Nullable Long clockMillis;
+
+    /** Stores the copy, and runs a trial restore. */
+    @Override
+    protected int run() {
         Path file = Path.of(words.get(0));
         Path scratch = CopyProcess.scratchOf(file);
         endWithNode(file, scratch);
-        try (Place place = Places.open(PlaceOfCluster.of(words.get(2), line))) {
-            BackupOrigin origin = BackupOrigin.here(
-                    String.valueOf(line.value(CopyProcess.CLUSTER)), String.valueOf(line.value(CopyProcess.LINEAGE)));
+        try (Place place = Places.open(place(words.get(2)))) {
+            BackupOrigin origin = BackupOrigin.here(cluster, lineage);
             NativeLibrary.load(Directories.of(file));
             CopyUpload upload = new CopyUpload(place, origin, words.get(1));
-            String clockMillis = line.value(CopyProcess.CLOCK);
+
             if (clockMillis != null) {
-                CopyName name = upload.store(file, Long.parseLong(clockMillis));
+                CopyName name = upload.store(file, clockMillis);
                 out.println(CopyProcess.STORED + name.index() + " " + name.clockMillis());
                 DatabaseCopies.delete(file);
                 upload.awaitLog(name);

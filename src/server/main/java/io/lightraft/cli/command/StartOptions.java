@@ -23,12 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record StartOptions(Path config, @Nullable String index, List<String> springArguments) {
 
-    public static final String USAGE = """
-            Starts the node of lightraft.toml that this machine is, or all of them if all can run here.
-            --node.index=N              another one; bin/lightraft takes N alone, too
-            --lightraft.config=FILE     another file than ./lightraft.toml
-            --logging.level.io.lightraft=debug, and other properties of Spring Boot""";
-
     private static final String INDEX = "node.index";
     private static final String VARIABLE = "LIGHTRAFT_NODE_INDEX";
     private static final String CONFIG = "lightraft.config";
@@ -52,8 +46,8 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
             } else if (isForSpring(name)) {
                 others.add(argument);
             } else {
-                throw new StartupException("unknown argument " + argument + "; known are --" + INDEX + "=N and --"
-                        + CONFIG + "=FILE, and the commands load, backup, backups, restore, recover and skip");
+                throw new StartupException("unknown argument " + argument + ". Expected --" + INDEX + "=N or --"
+                        + CONFIG + "=FILE; see --help");
             }
         }
         return new StartOptions(

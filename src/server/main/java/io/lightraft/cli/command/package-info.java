@@ -1,4 +1,4 @@
-/** What all commands share: how their arguments are parsed, and their exit codes. */
+/** What all commands share: their base class, the options that select a node, and exit codes. */
 @NullMarked
 package io.lightraft.cli.command;
 

@@ -1,53 +1,50 @@
 package io.lightraft.cli.offline;
 
 import io.lightraft.app.start.StartupFailure;
-import io.lightraft.cli.command.ExitCode;
+import io.lightraft.cli.command.Subcommand;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.util.function.UnaryOperator;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Unmatched;
 
-/**
- * Common code of {@code recover} and {@code skip}: finds the node, and prints failures in one line.
- *
- * @param name the command's name, as typed
- * @param failure the prefix of the error message when the command fails
- */
-record OfflineCommand(String name, String failure, PrintStream errors) {
+/** Common code of {@code recover} and {@code skip}: finds the stopped node, and explains failures. */
+abstract class OfflineCommand extends Subcommand {
 
-    interface Work {
+    @Option(names = "--node.index", paramLabel = "N", description = "The node, which must be stopped.")
+    private @Nullable String nodeIndex;
 
-        /** Does the work, and returns the exit code. */
-        int on(OfflineNode node) throws IOException, InterruptedException;
-    }
+    /** Spring Boot properties are accepted as for a start, so that the same arguments can be used. */
+    @Unmatched
+    private List<String> others = new ArrayList<>();
 
-    /**
-     * Finds the node and runs the work on it.
-     *
-     * @param arguments the arguments, without the command's name and its own options
-     * @return the exit code of the work, or 1 with the reason printed
-     */
-    int run(String[] arguments, UnaryOperator<@Nullable String> properties, Work work) {
-        @Nullable OfflineNode node = null;
+    private @Nullable OfflineNode node;
+
+    /** Does the work, and returns the exit code. */
+    abstract int run(OfflineNode node) throws IOException, InterruptedException;
+
+    @Override
+    protected int run() throws IOException, InterruptedException {
+        if (nodeIndex != null) {
+            others.add("--node.index=" + nodeIndex);
+        }
+        OfflineNode chosen = OfflineNode.of(name(), startOptions(others));
+        node = chosen;
+        MDC.put("node", Integer.toString(chosen.index()));
         try {
-            node = OfflineNode.of(name, arguments, properties);
-            MDC.put("node", Integer.toString(node.index()));
-            return work.on(node);
-        } catch (IOException | RuntimeException e) {
-            errors.println(
-                    node == null
-                            ? String.valueOf(e.getMessage())
-                            : failure + ": " + StartupFailure.of(e, node.node()).line());
-            return ExitCode.FAILED;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return ExitCode.FAILED;
+            return run(chosen);
         } finally {
-            if (node != null) {
-                node.keepOwner();
-            }
+            chosen.keepOwner();
             MDC.remove("node");
         }
+    }
+
+    @Override
+    protected final String describe(Exception failure) {
+        return node == null
+                ? super.describe(failure)
+                : name() + " failed: " + StartupFailure.of(failure, node.node()).line();
     }
 }

@@ -12,21 +12,17 @@ import io.lightraft.node.storage.segment.StorageException;
 import io.lightraft.sql.connection.NativeLibrary;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** A stopped node whose data a command changes. */
 public record OfflineNode(ClusterConfig cluster, NodeConfig node) {
 
     /**
-     * Finds the node that the arguments name.
+     * Finds the node that the options name.
      *
      * @param command the command's name, for messages
-     * @param arguments the arguments, without the command's name and its own options
      * @throws StartupException if no node is named, or the node has no data
      */
-    static OfflineNode of(String command, String[] arguments, UnaryOperator<@Nullable String> properties) {
-        StartOptions options = StartOptions.of(arguments, properties);
+    static OfflineNode of(String command, StartOptions options) {
         ClusterConfig cluster = ConfigFile.load(options.config());
         if (options.index() == null) {
             throw new StartupException(command + " needs --node.index=N, the node whose data is meant");

@@ -10,56 +10,35 @@ import io.lightraft.node.storage.DurableLog;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * The command {@code recover --node.index=I [--yes]}: makes node I, which does not run, the only member of its cluster
  * after the majority is lost for good. Without {@code --yes} it only prints what it would do, and what may be lost.
  */
-public final class RecoverCommand {
-
-    public static final String NAME = "recover";
-
-    public static final String USAGE = """
-            recover --node.index=N          says what would be lost if node N, which has to be stopped, went on alone
-            recover --node.index=N --yes    does it: for a cluster whose majority never comes back
-            --lightraft.config=FILE names another file than ./lightraft.toml""";
+@Command(
+        name = "recover",
+        description = {
+            "Make one node a cluster of its own, after a majority of the nodes is permanently lost.",
+            "Without --yes, only shows what might be lost, and exits with code 2."
+        })
+public final class RecoverCommand extends OfflineCommand {
 
     private static final String YES = "--yes";
     private static final int ONLY_PRINTED = 2;
 
-    private final PrintStream out;
-    private final PrintStream errors;
+    @Option(names = YES, arity = "0", description = "Carry out the recovery.")
+    private boolean confirmed;
 
-    public RecoverCommand(PrintStream out, PrintStream errors) {
-        this.out = out;
-        this.errors = errors;
-    }
-
-    /**
-     * Runs the command.
-     *
-     * @return the exit code: 0 on success, 1 with the reason printed, or 2 if it only printed the plan
-     */
-    public int run(String[] arguments, UnaryOperator<@Nullable String> properties) {
-        List<String> others = new ArrayList<>(List.of(arguments));
-        others.remove(NAME);
-        boolean confirmed = others.remove(YES);
-        return new OfflineCommand(NAME, "not recovered", errors)
-                .run(others.toArray(String[]::new), properties, node -> recover(node, confirmed));
-    }
-
-    private int recover(OfflineNode node, boolean confirmed) throws IOException, InterruptedException {
+    @Override
+    int run(OfflineNode node) throws IOException, InterruptedException {
         DriverConfig driver = node.cluster().driver();
         Path quarantine = driver.quarantine(node.index());
         boolean addThemselves = node.cluster().pattern() != null;

@@ -4,19 +4,18 @@ import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.ConfigFile;
 import io.lightraft.common.HostPort;
 import io.lightraft.common.tls.TlsFiles;
-import io.lightraft.server.NodeUri;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
+import okhttp3.Headers;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
+import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +28,10 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
 
     private static final String USUAL_NODE = "localhost:4001";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** A password with characters that a URL must escape. A lenient parser might take a part of it for the host. */
+    private static final Pattern AMBIGUOUS_PASSWORD =
+            Pattern.compile("(?s)://.*([\\s@/\\\\?#]|%(?!\\p{XDigit}{2})).*@");
 
     static ClusterNodes of(String address) {
         return new ClusterNodes(List.of(address), null);
@@ -57,22 +60,20 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
      * @param encrypted whether an address without a scheme means https
      * @throws ConnectException if no node answers
      */
-    URI choose(HttpClient client, boolean encrypted) throws IOException, InterruptedException, URISyntaxException {
+    HttpUrl choose(OkHttpClient client, boolean encrypted) throws IOException {
         if (addresses.size() == 1) {
-            return uri(addresses.get(0), encrypted);
+            return url(addresses.get(0), encrypted);
         }
-        URI answers = null;
+        OkHttpClient probe = client.newBuilder().callTimeout(TIMEOUT).build();
+        HttpUrl answers = null;
         for (String address : addresses) {
-            try {
-                URI node = uri(address, encrypted);
-                HttpRequest request = HttpRequest.newBuilder(node.resolve("/readyz"))
-                        .timeout(TIMEOUT)
-                        .build();
-                if (client.send(request, BodyHandlers.discarding()).statusCode() == 200) {
+            HttpUrl node = url(address, encrypted);
+            try (Response response = new RemoteCommand.Node(node, Headers.of(), probe).send("/readyz", null)) {
+                if (response.code() == 200) {
                     return node;
                 }
                 answers = answers == null ? node : answers;
-            } catch (ConnectException | HttpTimeoutException e) {
+            } catch (ConnectException | InterruptedIOException e) {
                 // Try the next node.
             }
         }
@@ -82,8 +83,14 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
         return answers;
     }
 
-    private static URI uri(String address, boolean encrypted) throws IOException, URISyntaxException {
-        return NodeUri.of(new URI(address.contains("://") ? address : (encrypted ? "https://" : "http://") + address));
+    private HttpUrl url(String address, boolean encrypted) throws IOException {
+        String text = address.contains("://") ? address : (encrypted ? "https://" : "http://") + address;
+        HttpUrl url = AMBIGUOUS_PASSWORD.matcher(text).find() ? null : HttpUrl.parse(text);
+        if (url == null) {
+            throw new IOException(
+                    "invalid URL for " + this + ". If it contains a password, use --password-file FILE instead");
+        }
+        return url;
     }
 
     /** Returns the addresses for messages, without user and password. */

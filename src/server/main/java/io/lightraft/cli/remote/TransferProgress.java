@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Prints once a second how much of a long stream has been read. */
 final class TransferProgress extends FilterInputStream {
@@ -14,7 +13,8 @@ final class TransferProgress extends FilterInputStream {
 
     private final long bytes;
     private final PrintStream out;
-    private final AtomicLong read = new AtomicLong();
+    private long soFar;
+    private boolean complete;
     private long nextNanoTime = System.nanoTime() + INTERVAL_NANOS;
     private boolean shown;
 
@@ -27,9 +27,9 @@ final class TransferProgress extends FilterInputStream {
         this.out = out;
     }
 
-    /** Whether all expected bytes have been read. */
+    /** Whether the stream has been read to its end. */
     boolean isComplete() {
-        return read.get() >= bytes;
+        return complete;
     }
 
     @Override
@@ -47,8 +47,9 @@ final class TransferProgress extends FilterInputStream {
     }
 
     private void count(int more) {
-        long soFar = read.addAndGet(Math.max(0, more));
-        boolean ends = shown && (more < 0 || soFar == bytes);
+        soFar += Math.max(0, more);
+        complete = more < 0 || soFar == bytes;
+        boolean ends = shown && complete;
         if (ends || System.nanoTime() - nextNanoTime > 0) {
             nextNanoTime = System.nanoTime() + INTERVAL_NANOS;
             shown = !ends;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lightraft.Lightraft;
+import io.lightraft.cli.Commands;
 import io.lightraft.cli.offline.OfflineNode;
-import io.lightraft.cli.offline.RecoverCommand;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.raft.api.ConfState;
@@ -195,7 +195,7 @@ class RecoverCrashTests {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, UTF_8);
         String[] arguments = {"recover", "--node.index=1", "--lightraft.config=" + directory.resolve("lightraft.toml")};
-        new RecoverCommand(out, out).run(arguments, name -> null);
+        Commands.run(out, out, name -> null, arguments);
         return bytes.toString(UTF_8);
     }
 

@@ -7,7 +7,7 @@ import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.Branch;
 import io.lightraft.backup.save.SavedCluster;
 import io.lightraft.backup.store.api.PlaceSettings;
-import io.lightraft.cli.command.CommandLine;
+import io.lightraft.cli.Commands;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,12 +17,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import picocli.CommandLine;
 
 /** Tests what {@code backups} and {@code restore} report when backup files were changed or deleted. */
 class ArchiveCommandsTests {
@@ -58,10 +59,10 @@ class ArchiveCommandsTests {
     private static Said run(String command, Object... words) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, UTF_8);
-        List<String> arguments = Arrays.stream(words).map(String::valueOf).toList();
-        int exitCode = command.equals(RestoreCommand.NAME)
-                ? new RestoreCommand(out, out).run(arguments, key -> null)
-                : new BackupsCommand(out, out).run(arguments, key -> null);
+        String[] arguments = Stream.concat(
+                        Stream.of(command), Arrays.stream(words).map(String::valueOf))
+                .toArray(String[]::new);
+        int exitCode = Commands.run(out, out, key -> null, arguments);
         return new Said(exitCode, said.toString(UTF_8));
     }
 
@@ -186,9 +187,8 @@ class ArchiveCommandsTests {
     }
 
     private static PlaceSettings place(Path config, String option) {
-        List<String> arguments = List.of("--lightraft.config=" + config, option);
-        CommandLine line = CommandLine.of(arguments, "", PlaceOfCluster.withOptions(), Set.of());
-        return PlaceOfCluster.of(null, line, key -> null, "");
+        return CommandLine.populateCommand(new BackupsCommand(), "--lightraft.config=" + config, option)
+                .place(null);
     }
 
     private Path config(String cluster) throws IOException {

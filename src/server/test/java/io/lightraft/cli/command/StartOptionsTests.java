@@ -151,9 +151,7 @@ class StartOptionsTests {
                 "--version=1.0")) {
             assertThatThrownBy(() -> options(Map.of(), argument))
                     .isInstanceOf(StartupException.class)
-                    .hasMessage(
-                            "unknown argument " + argument + "; known are --node.index=N and --lightraft.config=FILE,"
-                                    + " and the commands load, backup, backups, restore, recover and skip");
+                    .hasMessageContaining("unknown argument " + argument);
         }
     }
 

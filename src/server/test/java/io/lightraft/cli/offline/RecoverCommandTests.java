@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThatCode;
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.ConfigFile;
 import io.lightraft.app.config.TestCluster;
+import io.lightraft.cli.Commands;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.raft.api.ConfState;
@@ -151,7 +152,7 @@ class RecoverCommandTests {
 
         DurableLog running = log();
         assertThat(recover("--node.index=1", "--yes")).isEqualTo(1);
-        assertThat(said).startsWith("not recovered: ").contains("in use", "stop node 1 first");
+        assertThat(said).startsWith("recover failed: ").contains("in use", "stop node 1 first");
         running.close();
         Files.writeString(cluster.driver().quarantine(1), "it differs\n");
         assertThat(recover("--node.index=1", "--yes")).isEqualTo(1);
@@ -164,7 +165,7 @@ class RecoverCommandTests {
         damaged[100] ^= 1;
         Files.write(segment, damaged);
         assertThat(recover("--node.index=1", "--yes")).isEqualTo(1);
-        assertThat(said).contains("not recovered: ", segment.toString(), "damaged");
+        assertThat(said).contains("recover failed: ", segment.toString(), "damaged");
         Files.write(segment, intact);
 
         byte[] database = Files.readAllBytes(cluster.driver().database(1));
@@ -172,7 +173,7 @@ class RecoverCommandTests {
         Arrays.fill(garbled, 4096, garbled.length, (byte) 7);
         Files.write(cluster.driver().database(1), garbled);
         assertThat(recover("--node.index=1", "--yes")).isEqualTo(1);
-        assertThat(said).contains("not recovered: ", "malformed");
+        assertThat(said).contains("recover failed: ", "malformed");
         Files.write(cluster.driver().database(1), database);
         assertThat(recover("--node.index=1", "--yes")).as(said).isZero();
     }
@@ -200,7 +201,7 @@ class RecoverCommandTests {
         UnaryOperator<@Nullable String> properties = name -> name.equals("lightraft.config")
                 ? directory.resolve("lightraft.toml").toString()
                 : null;
-        int code = new RecoverCommand(out, out).run(line.toArray(String[]::new), properties);
+        int code = Commands.run(out, out, properties, line.toArray(String[]::new));
         said = bytes.toString(UTF_8);
         return code;
     }

@@ -9,6 +9,7 @@ import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.ConfigFile;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.TestCluster;
+import io.lightraft.cli.Commands;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.storage.DurableLogOptions;
@@ -150,12 +151,13 @@ class SkipCommandTests {
     private String said(String... arguments) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, UTF_8);
-        new SkipCommand(out, out)
-                .run(
-                        arguments,
-                        name -> name.equals("lightraft.config")
-                                ? directory.resolve("lightraft.toml").toString()
-                                : null);
+        Commands.run(
+                out,
+                out,
+                name -> name.equals("lightraft.config")
+                        ? directory.resolve("lightraft.toml").toString()
+                        : null,
+                arguments);
         return bytes.toString(UTF_8);
     }
 

@@ -2,7 +2,7 @@ package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.cli.remote.LoadCommand;
+import io.lightraft.cli.Commands;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,8 +33,8 @@ class LoadNotesTests extends HttpApiTestBase {
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         PrintStream errors = new PrintStream(shown, true, StandardCharsets.UTF_8);
 
-        assertThat(new LoadCommand(errors)
-                        .run(List.of("--replace", "127.0.0.1:" + port, file.toString()), name -> null))
+        assertThat(Commands.run(
+                        errors, errors, name -> null, "load", "--replace", "127.0.0.1:" + port, file.toString()))
                 .isZero();
 
         assertThat(shown.toString(StandardCharsets.UTF_8).lines())

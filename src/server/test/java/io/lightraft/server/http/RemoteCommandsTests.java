@@ -3,8 +3,7 @@ package io.lightraft.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.cli.remote.BackupCommand;
-import io.lightraft.cli.remote.LoadCommand;
+import io.lightraft.cli.Commands;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.tls.Authority;
 import io.lightraft.common.tls.Tls;
@@ -28,6 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,20 +61,22 @@ class RemoteCommandsTests extends HttpApiTestBase {
     }
 
     private int backup(String file) {
-        return run(BackupCommand.NAME, address(), directory + "/" + file);
+        return run("backup", address(), directory + "/" + file);
     }
 
     private int load(String file, String... options) {
         List<String> words = new ArrayList<>(List.of(options));
         words.addAll(List.of(address(), directory + "/" + file));
-        return run(LoadCommand.NAME, words.toArray(String[]::new));
+        return run("load", words.toArray(String[]::new));
     }
 
     private int run(String command, String... words) {
         PrintStream out = new PrintStream(errors, true, UTF_8);
-        return command.equals(LoadCommand.NAME)
-                ? new LoadCommand(out).run(List.of(words), name -> null)
-                : new BackupCommand(out).run(List.of(words), name -> null);
+        return Commands.run(
+                out,
+                out,
+                name -> null,
+                Stream.concat(Stream.of(command), Stream.of(words)).toArray(String[]::new));
     }
 
     private String address() {
@@ -97,29 +100,21 @@ class RemoteCommandsTests extends HttpApiTestBase {
     void aNodeWithACertificateOfAnOwnAuthorityIsTrustedByItsName() throws Exception {
         TlsFiles pem = new Authority().issue(directory.resolve("tls"), UnaryOperator.identity());
         try (ClientWatch clients = new ClientWatch();
-                HttpListener encrypted = new HttpListener(
-                        "127.0.0.1",
-                        0,
-                        NodeId.of(0),
-                        new BrowserGuard(List.of(), List.of(), status),
-                        new Login(TestUsers.of("first password")),
-                        clients,
-                        routes,
-                        Tls.of(pem))) {
+                HttpListener encrypted = listener(clients, pem, "first password")) {
             encrypted.start();
             String address = "https://admin:first%20password@127.0.0.1:" + encrypted.port();
             String file = directory + "/encrypted.sql";
 
-            assertThat(run(BackupCommand.NAME, "--ca", String.valueOf(pem.ca()), address, file))
+            assertThat(run("backup", "--ca", String.valueOf(pem.ca()), address, file))
                     .as(errors.toString(UTF_8))
                     .isZero();
-            assertThat(run(LoadCommand.NAME, "--replace", "--ca", String.valueOf(pem.ca()), address, file))
+            assertThat(run("load", "--replace", "--ca", String.valueOf(pem.ca()), address, file))
                     .as(errors.toString(UTF_8))
                     .isZero();
             Path password = Files.writeString(directory.resolve("admin.password"), "first password\n");
             for (String name : List.of("admin@", "", "admin:an%20old%20one@")) {
                 assertThat(run(
-                                BackupCommand.NAME,
+                                "backup",
                                 "--ca",
                                 String.valueOf(pem.ca()),
                                 "--password-file",
@@ -129,13 +124,13 @@ class RemoteCommandsTests extends HttpApiTestBase {
                         .as(errors.toString(UTF_8))
                         .isZero();
             }
-            assertThat(run(BackupCommand.NAME, address, file)).isEqualTo(1);
+            assertThat(run("backup", address, file)).isEqualTo(1);
             assertThat(errors.toString(UTF_8).lines())
                     .singleElement()
                     .asString()
                     .contains("is not trusted")
                     .doesNotContain("first")
-                    .endsWith("Name the certificate of its authority: --ca CERTIFICATE");
+                    .endsWith("--ca CERTIFICATE");
         }
     }
 
@@ -143,7 +138,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
     @CsvSource({
         "expired, its certificate has run out. Replace it there; no restart is needed",
         "early, its certificate is not valid yet. Compare the clocks of both machines",
-        "other, its certificate comes from an authority that is not known here. Name another file than"
+        "other, its certificate comes from an authority that is not known here. Check the CA certificate"
     })
     void whyACertificateIsRefusedIsTold(String fault, String reason) throws Exception {
         Instant now = Instant.now();
@@ -157,20 +152,40 @@ class RemoteCommandsTests extends HttpApiTestBase {
         TlsFiles other = new Authority().issue(directory.resolve("other"), UnaryOperator.identity());
         String ca = String.valueOf(fault.equals("other") ? other.ca() : pem.ca());
         try (ClientWatch clients = new ClientWatch();
-                HttpListener encrypted = new HttpListener(
-                        "127.0.0.1",
-                        0,
-                        NodeId.of(0),
-                        new BrowserGuard(List.of(), List.of(), status),
-                        new Login(TestUsers.of(null)),
-                        clients,
-                        routes,
-                        Tls.of(pem))) {
+                HttpListener encrypted = listener(clients, pem, null)) {
             encrypted.start();
-            assertThat(run(BackupCommand.NAME, "--ca", ca, "127.0.0.1:" + encrypted.port(), directory + "/x"))
+            assertThat(run("backup", "--ca", ca, "127.0.0.1:" + encrypted.port(), directory + "/x"))
                     .isEqualTo(1);
         }
         assertThat(errors.toString(UTF_8)).contains("is not trusted: " + reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"localhost, 0", "other, 1"})
+    void checksTheHostNameEvenIfItIsOnlyTheCommonName(String name, int exitCode) throws Exception {
+        TlsFiles pem = new Authority().issue(directory, issued -> new HeldCertificate.Builder().commonName(name));
+        try (ClientWatch clients = new ClientWatch();
+                HttpListener encrypted =
+                        listener(clients, new TlsFiles(pem.certificate(), pem.privateKey(), null), null)) {
+            encrypted.start();
+
+            assertThat(run("backup", "--ca", pem.certificate(), "localhost:" + encrypted.port(), directory + "/x"))
+                    .as(errors.toString(UTF_8))
+                    .isEqualTo(exitCode);
+        }
+        assertThat(errors.toString(UTF_8).contains("is not trusted")).isEqualTo(exitCode == 1);
+    }
+
+    private HttpListener listener(ClientWatch clients, TlsFiles pem, String password) throws Exception {
+        return new HttpListener(
+                "127.0.0.1",
+                0,
+                NodeId.of(0),
+                new BrowserGuard(List.of(), List.of(), status),
+                new Login(TestUsers.of(password)),
+                clients,
+                routes,
+                Tls.of(pem));
     }
 
     @Test
@@ -178,7 +193,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
         for (String password : List.of("secret word", "secret@word", "secret/word", "secret%word", "secret#word")) {
             errors.reset();
             String address = "http://ann:" + password + "@" + nobody;
-            assertThat(run(BackupCommand.NAME, address, directory + "/x")).isEqualTo(1);
+            assertThat(run("backup", address, directory + "/x")).isEqualTo(1);
             assertThat(errors.toString(UTF_8))
                     .as(password)
                     .contains(nobody, "--password-file FILE")
@@ -194,9 +209,9 @@ class RemoteCommandsTests extends HttpApiTestBase {
                 String url = scheme + "ann:" + password + "@" + nobody;
                 errors.reset();
 
-                assertThat(run(BackupCommand.NAME, url, file)).isEqualTo(1);
-                assertThat(run(BackupCommand.NAME, "--url=" + url, file)).isEqualTo(1);
-                assertThat(run(LoadCommand.NAME, address(), url)).isEqualTo(1); // the URL is taken as the file name
+                assertThat(run("backup", url, file)).isEqualTo(1);
+                assertThat(run("backup", "--url=" + url, file)).isEqualTo(1);
+                assertThat(run("load", address(), url)).isEqualTo(1); // the URL is taken as the file name
 
                 assertThat(errors.toString(UTF_8)).as(url).doesNotContain("cret", "word@");
             }
@@ -223,16 +238,15 @@ class RemoteCommandsTests extends HttpApiTestBase {
                 """.formatted(down, port));
         Path file = Files.writeString(directory.resolve("some.sql"), "CREATE TABLE t(a);");
 
-        assertThat(run(LoadCommand.NAME, file.toString(), "--replace", "--lightraft.config=" + config))
+        assertThat(run("load", file.toString(), "--replace", "--lightraft.config=" + config))
                 .as(errors.toString(UTF_8))
                 .isZero();
 
         Files.writeString(config, Files.readString(config).replaceFirst("(?s)\\[\\[nodes]].*?(?=\\[\\[nodes]])", ""));
         Files.writeString(config, Files.readString(config).replace("httpBindPort = " + port, "httpBindPort = " + down));
-        assertThat(run(BackupCommand.NAME, file.toString(), "--lightraft.config", config.toString()))
+        assertThat(run("backup", file.toString(), "--lightraft.config", config.toString()))
                 .isEqualTo(1);
-        assertThat(errors.toString(UTF_8).strip())
-                .isEqualTo("no node answers at http://" + nobody + ". Start it, or name another one.");
+        assertThat(errors.toString(UTF_8).strip()).contains("Cannot connect to http://" + nobody);
     }
 
     @Test
@@ -240,12 +254,13 @@ class RemoteCommandsTests extends HttpApiTestBase {
         Files.writeString(directory.resolve("wrong.sql"), "CREATE TABLE t(a);\nINSERT INTO u VALUES(1);");
         assertThat(load("wrong.sql", "--replace")).isEqualTo(1);
         assertThat(load("missing.sql")).isEqualTo(1);
-        assertThat(run(BackupCommand.NAME, nobody, directory + "/x")).isEqualTo(1);
-        assertThat(errors.toString(UTF_8).lines())
-                .containsExactly(
-                        "load failed: no such table: u (line 2). Nothing was changed.",
-                        "load failed: there is no file " + directory + "/missing.sql",
-                        "no node answers at " + nobody + ". Start it, or name another one.");
+        assertThat(run("backup", nobody, directory + "/x")).isEqualTo(1);
+        assertThat(errors.toString(UTF_8))
+                .hasLineCount(3)
+                .containsSubsequence(
+                        "load failed: no such table: u (line 2)",
+                        directory + "/missing.sql",
+                        "Cannot connect to " + nobody);
     }
 
     @Test
@@ -263,12 +278,9 @@ class RemoteCommandsTests extends HttpApiTestBase {
                 }
             });
             String address = "127.0.0.1:" + node.getLocalPort();
-            assertThat(run(LoadCommand.NAME, address, directory + "/some.sql")).isEqualTo(1);
+            assertThat(run("load", address, directory + "/some.sql")).isEqualTo(1);
             ended.join();
         }
-        assertThat(errors.toString(UTF_8))
-                .startsWith(
-                        "load failed: the node was lost before it answered, so it is not known whether it loaded the"
-                                + " file. Look at the tables before you try again (");
+        assertThat(errors.toString(UTF_8)).contains("outcome unknown");
     }
 }

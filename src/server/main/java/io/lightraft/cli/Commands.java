@@ -1,0 +1,84 @@
+package io.lightraft.cli;
+
+import io.lightraft.cli.backup.BackupsCommand;
+import io.lightraft.cli.backup.RestoreCommand;
+import io.lightraft.cli.backup.UploadCopyCommand;
+import io.lightraft.cli.command.ExitCode;
+import io.lightraft.cli.command.Subcommand;
+import io.lightraft.cli.offline.RecoverCommand;
+import io.lightraft.cli.offline.SkipCommand;
+import io.lightraft.cli.remote.BackupCommand;
+import io.lightraft.cli.remote.LoadCommand;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.ParameterException;
+
+/** All commands. To add one, write a {@link Subcommand} and list it here. */
+@Command(
+        name = "lightraft",
+        customSynopsis = {"lightraft [OPTIONS]", "       lightraft COMMAND [ARGUMENTS]"},
+        description = """
+
+                Without a command, starts this machine's node of lightraft.toml, or all nodes if they are all on this machine.
+
+                Options:
+                  --node.index=N           Start node N. With bin/lightraft, N alone does the same.
+                  --lightraft.config=FILE  Use FILE instead of ./lightraft.toml.
+                  --KEY=VALUE              Set a Spring Boot property, such as --logging.level.io.lightraft=debug.
+                  --version                Print the version.
+                  -h, --help               Print this help. After a command, print the help for that command.
+                """,
+        usageHelpWidth = 120,
+        subcommands = {
+            BackupCommand.class,
+            LoadCommand.class,
+            BackupsCommand.class,
+            RestoreCommand.class,
+            RecoverCommand.class,
+            SkipCommand.class,
+            TrainingRun.class,
+            UploadCopyCommand.class
+        })
+public final class Commands {
+
+    private Commands() {}
+
+    /** Returns the help for a command, or the general help if there is no command with this name. */
+    public static String help(String name) {
+        CommandLine all = parser();
+        return all.getSubcommands().getOrDefault(name, all).getUsageMessage(Ansi.OFF);
+    }
+
+    /**
+     * Runs the command that the first argument names, and returns its exit code.
+     *
+     * @param properties looks up a system property; returns null if it is not set
+     */
+    public static int run(
+            PrintStream out, PrintStream errors, UnaryOperator<@Nullable String> properties, String... arguments) {
+        try {
+            Subcommand command = parser().parseArgs(arguments)
+                    .subcommand()
+                    .commandSpec()
+                    .commandLine()
+                    .getCommand();
+            return command.execute(out, errors, properties);
+        } catch (ParameterException e) {
+            errors.println(Subcommand.withoutPasswords(String.valueOf(e.getMessage()), List.of(arguments)));
+            errors.print(help(arguments[0]));
+            return ExitCode.FAILED;
+        }
+    }
+
+    private static CommandLine parser() {
+        return new CommandLine(new Commands())
+                .setExpandAtFiles(false) // a file name may start with @
+                .setOverwrittenOptionsAllowed(true)
+                .setAllowOptionsAsOptionParameters(true);
+    }
+}
