@@ -1,4 +1,4 @@
-# What is worth an alarm, for Prometheus. Write the number of your nodes into the first one.
+# Prometheus alerting rules. In the first rule, replace 3 with your number of nodes.
 groups:
   - name: lightraft
     rules:
@@ -8,10 +8,10 @@ groups:
         annotations: {summary: "a node is down, or has not caught up"}
       - alert: LightraftLeaderChanges
         expr: increase(lightraft_raft_leader_changes_total[10m]) > 3
-        annotations: {summary: "the leader doesn't hold: a slow disk, a full heap, the network"}
+        annotations: {summary: "the leader changes often; check for a slow disk, a full heap or network problems"}
       - alert: LightraftRequestsFail
         expr: rate(lightraft_sql_requests_seconds_count{outcome=~"refused|unknown"}[5m]) > 0
-        annotations: {summary: "clients are turned away, or don't know whether their write was done"}
+        annotations: {summary: "requests are being rejected, or writes have an unknown outcome"}
       - alert: LightraftWriteLockHeld
         expr: lightraft_sql_lock_held_seconds > 10 and lightraft_sql_lock_waiting > 0
         annotations: {summary: "a transaction is blocking all writes; GET /admin/transactions shows which"}
@@ -21,18 +21,18 @@ groups:
       - alert: LightraftOtherCluster
         expr: lightraft_other_clusters > 0
         annotations:
-          summary: "a node has data of another cluster and takes itself for a member: clients may have written to both"
+          summary: "a node with another cluster's data is trying to act as a member; clients may have written to both clusters"
       - alert: LightraftCertificateEnds
         expr: lightraft_certificate_left_days < 14
-        annotations: {summary: "the certificate in {{ $labels.file }} runs out, and then nobody can connect"}
+        annotations: {summary: "the certificate in {{ $labels.file }} expires in less than 14 days"}
 
-      # Where lightraft.toml has [backup]; GET /admin/backup says more.
+      # Only if lightraft.toml has [backup]. GET /admin/backup shows details.
       - alert: LightraftBackupLate
         expr: max(lightraft_backup_unsaved_seconds) > 300
-        annotations: {summary: "writes are not being saved"}
+        annotations: {summary: "writes have not been backed up for more than 5 minutes"}
       - alert: LightraftBackupProblem
         expr: min_over_time(max(lightraft_backup_problems)[1h:]) > 0
-        annotations: {summary: "something has been wrong with the backup for an hour"}
+        annotations: {summary: "the backup has had problems for an hour; see GET /admin/backup"}
       - alert: LightraftBackupUnproven
         expr: max(lightraft_backup_proven_age_seconds) > 14 * 86400
-        annotations: {summary: "no restore has been proven for two weeks"}
+        annotations: {summary: "the backup has not been verified by a restore for two weeks"}

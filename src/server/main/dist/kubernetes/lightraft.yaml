@@ -1,4 +1,4 @@
-# Three nodes of Lightraft. What has to be there before, and each line: docs/kubernetes.md.
+# Three nodes of Lightraft. See docs/kubernetes.md for prerequisites and explanations.
 apiVersion: v1
 kind: ConfigMap
 metadata:

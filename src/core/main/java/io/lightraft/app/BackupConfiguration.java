@@ -44,7 +44,8 @@ class BackupConfiguration {
         }
         if (config.keyFile() == null) {
             log.info(
-                    "[backup] has no keyFile: whoever can read {} can read all data, and the hashes of the users' passwords",
+                    "[backup] has no keyFile: the backup is not encrypted, so anyone who can read {} can read all"
+                            + " data and the password hashes",
                     config.to());
         }
         return new ContinuousBackup(
@@ -67,7 +68,7 @@ class BackupConfiguration {
         try {
             return Places.openLate(config.place());
         } catch (IOException e) {
-            throw new StartupException("[backup] can't be used: " + e.getMessage());
+            throw new StartupException("invalid [backup] section: " + e.getMessage());
         }
     }
 }

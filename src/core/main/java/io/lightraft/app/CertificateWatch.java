@@ -60,11 +60,11 @@ public final class CertificateWatch implements AutoCloseable {
             long left = validity.daysLeft(now);
             if (left < WARNING_DAYS && !Objects.equals(warnedOf.put(validity, left), left)) {
                 log.warn(
-                        "the certificate{} in {} {} on {}, and nobody can connect from then on. Replace the file; no restart"
+                        "the certificate{} in {} {} on {}; connections fail after that. Replace the file; no restart"
                                 + " is needed",
                         validity.subject().isEmpty() ? "" : " of " + validity.subject(),
                         validity.file(),
-                        left < 0 ? "ran out" : "runs out",
+                        left < 0 ? "expired" : "expires",
                         validity.until().truncatedTo(ChronoUnit.SECONDS));
             }
         });

@@ -125,20 +125,19 @@ final class ClusterJoin {
             logAnswer(added);
             return added.statusCode() == 200;
         } catch (IOException | RuntimeException noAnswer) {
-            log.debug("node {} can't be asked to add this one: {}", other.nodeId(), noAnswer.toString());
+            log.debug("cannot send a join request to node {}: {}", other.nodeId(), noAnswer.toString());
             return false;
         }
     }
 
     private void logAnswer(HttpResponse<String> answer) {
         if (answer.statusCode() == 200) {
-            log.info("this node was no member, and was added");
+            log.info("this node has joined the cluster");
         } else if (!answer.body().equals(lastRefusal)) {
             lastRefusal = answer.body();
             // These are temporary: another node is being added, or the leader is changing.
             boolean passes = answer.statusCode() == 409 || answer.statusCode() >= 500;
-            log.atLevel(passes ? Level.INFO : Level.WARN)
-                    .log("this node can't have itself added to the cluster yet: {}", lastRefusal);
+            log.atLevel(passes ? Level.INFO : Level.WARN).log("this node cannot join the cluster yet: {}", lastRefusal);
         }
     }
 

@@ -99,7 +99,7 @@ public final class Node {
     public ConfigurableApplicationContext context() {
         ConfigurableApplicationContext running = context;
         if (running == null) {
-            throw new IllegalStateException("node " + config.index() + " does not run");
+            throw new IllegalStateException("node " + config.index() + " is not running");
         }
         return running;
     }

@@ -25,7 +25,7 @@ final class QuarantineFile {
     static Quarantine open(Path file) {
         try {
             String kept = Files.exists(file) ? Files.readString(file).strip() : null;
-            String told = "".equals(kept) ? "for a reason that was lost" : kept;
+            String told = "".equals(kept) ? "the reason was not recorded" : kept;
             return new Quarantine(told, reason -> keep(file, reason));
         } catch (IOException e) {
             throw new UncheckedIOException("can't read " + file, e);

@@ -50,7 +50,7 @@ final class SecurityFiles {
         String password = read(setting, () -> Files.readString(Path.of(file)).strip());
         if (password.length() < MIN_PASSWORD) {
             throw new StartupException(
-                    setting + ": the password in " + file + " needs " + MIN_PASSWORD + " characters at least");
+                    setting + ": the password in " + file + " must have at least " + MIN_PASSWORD + " characters");
         }
         return password;
     }

@@ -46,8 +46,8 @@ class StorageConfiguration {
         cluster.initialLimits().settingsByName().forEach((name, value) -> {
             if (!value.equals(inForce.get(name))) {
                 log.info(
-                        "{} is {} in this cluster, whatever lightraft.toml says, which is for a new one: POST"
-                                + " /admin/settings changes it",
+                        "{} is {} in this cluster. The value in lightraft.toml applies only to a new cluster; use"
+                                + " POST /admin/settings to change it",
                         name,
                         inForce.get(name));
             }

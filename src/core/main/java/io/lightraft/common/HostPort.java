@@ -27,17 +27,18 @@ public record HostPort(String host, int port) {
         boolean bracketed = host.startsWith("[") && host.endsWith("]");
         String bare = bracketed ? host.substring(1, host.length() - 1) : host;
         if (colon < 0) {
-            throw new IllegalArgumentException("has no port; write host:port");
+            throw new IllegalArgumentException("has no port; expected host:port");
         }
         if (!isHost(bare) || bracketed != bare.indexOf(':') >= 0) {
             throw new IllegalArgumentException(
-                    "does not begin with an IP address or a host name; write host:port, an IPv6 address in brackets");
+                    "does not begin with an IP address or a host name; expected host:port, with an IPv6 address in"
+                            + " brackets");
         }
         if (bare.indexOf('%') >= 0) {
-            throw new IllegalArgumentException("has a zone, which means something on one machine only");
+            throw new IllegalArgumentException("has an IPv6 zone, which other machines cannot use");
         }
         if (new HostPort(bare, 0).isWildcard()) {
-            throw new IllegalArgumentException("is all addresses of a machine; nobody can connect to it");
+            throw new IllegalArgumentException("is a wildcard address; use an address that others can connect to");
         }
         String port = text.substring(colon + 1);
         if (!port.matches("[0-9]{1,5}") || Integer.parseInt(port) < 1 || Integer.parseInt(port) > MAX_PORT) {

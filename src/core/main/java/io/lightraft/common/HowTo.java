@@ -17,9 +17,9 @@ public enum HowTo {
     COMPARE("POST /admin/verify", "POST /actuator/lightraft/verify"),
     SKIP("POST /admin/skip", "POST /actuator/lightraft/skip"),
     /** A suffix for the advice to add a member. */
-    UNLESS_COUNTED(", unless lightraft.toml has a count: then it does so itself", ""),
+    UNLESS_COUNTED(" (automatic if [[nodes]] in lightraft.toml has a count)", ""),
     /** A suffix for the advice to remove nodes from the setting that lists them. */
-    OR_COUNT(", or of its count,", ""),
+    OR_COUNT(" (or lower its count)", ""),
     RECOVER("recover in docs/recovery.md", "docs/embedded.md#without-a-majority");
 
     /** Whether this is an embedded node. The starter's jar lacks the server's main class. */

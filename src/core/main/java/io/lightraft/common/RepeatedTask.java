@@ -24,7 +24,7 @@ public final class RepeatedTask {
                     try {
                         task.run();
                     } catch (RuntimeException | Error e) {
-                        log.error("Something that is done again and again has failed, and will be tried again", e);
+                        log.error("A periodic task failed and will be retried", e);
                     }
                 },
                 firstMillis,

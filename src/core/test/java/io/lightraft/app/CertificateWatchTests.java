@@ -36,11 +36,11 @@ class CertificateWatchTests {
         try (CertificateWatch watch = new CertificateWatch(NodeId.of(0), issuedFor(365), null)) {
             Instant end = watch.validities().get("client").get(0).until();
             watch.warn(end.minus(Duration.ofDays(31)));
-            assertThat(output).doesNotContain("runs out");
+            assertThat(output).doesNotContain("expires");
             watch.warn(end.minus(Duration.ofDays(29)));
-            assertThat(output).contains("node.crt runs out on " + end + ", and nobody can connect from then on");
+            assertThat(output).contains("node.crt expires on " + end);
             watch.warn(end.plusSeconds(1));
-            assertThat(output).contains("node.crt ran out on " + end);
+            assertThat(output).contains("node.crt expired on " + end);
         }
     }
 
@@ -51,9 +51,9 @@ class CertificateWatchTests {
             for (int hour = 1; hour <= 48; hour++) {
                 watch.warn(end.plus(Duration.ofHours(hour - 24)).minusSeconds(1));
             }
-            assertThat(output.getOut().lines().filter(line -> line.contains("runs out")))
+            assertThat(output.getOut().lines().filter(line -> line.contains("expires")))
                     .hasSize(1);
-            assertThat(output.getOut().lines().filter(line -> line.contains("ran out")))
+            assertThat(output.getOut().lines().filter(line -> line.contains("expired")))
                     .hasSize(1);
         }
     }
@@ -62,7 +62,7 @@ class CertificateWatchTests {
     void warnsOfTheAuthorityToo(CapturedOutput output) throws Exception {
         try (CertificateWatch watch = new CertificateWatch(NodeId.of(0), null, issuedFor(2 * Authority.DAYS))) {
             watch.warn(Instant.now().plus(Duration.ofDays(Authority.DAYS - 1)));
-            assertThat(output).contains("ca.crt runs out on ");
+            assertThat(output).contains("ca.crt expires on ");
         }
     }
 

@@ -23,6 +23,6 @@ class QuarantineFileTests {
         assertThat(directory).isDirectoryNotContaining("glob:**.part");
 
         Files.writeString(file, ""); // as older releases may have left it
-        assertThat(QuarantineFile.open(file).reason()).contains("lost");
+        assertThat(QuarantineFile.open(file).reason()).contains("not recorded");
     }
 }

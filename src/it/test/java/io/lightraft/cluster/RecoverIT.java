@@ -75,7 +75,7 @@ class RecoverIT {
         assertThat(done.exitCode()).as(done.errors()).isZero();
         OfflineCommand again = recover(last, "--yes");
         assertThat(again.exitCode()).isZero();
-        assertThat(again.output()).contains("only voter already");
+        assertThat(again.output()).contains("only voter");
 
         cluster.start(last).awaitReady();
         assertThat(http.rows("SELECT count(*), max(id) FROM t")).containsExactly("31|31");

@@ -101,7 +101,7 @@ public final class Launcher {
     /** Logs the console's address. Called once {@code /admin} is up, because the page would have to wait for it. */
     private static void nameConsole(ClusterConfig cluster, NodeConfig node) {
         String scheme = cluster.security().clientTls() == null ? "http" : "https";
-        log.info("look at the cluster in a browser: {}://{}/", scheme, node.advertisedHttp());
+        log.info("web console: {}://{}/", scheme, node.advertisedHttp());
     }
 
     /**
@@ -175,7 +175,7 @@ public final class Launcher {
                 return;
             }
             if (closer.isAlive()) {
-                log.warn("{} did not end within {} s", closer.getName(), STOP_TIMEOUT_SECONDS);
+                log.warn("{} did not finish within {} s", closer.getName(), STOP_TIMEOUT_SECONDS);
             }
         }
     }
@@ -266,7 +266,7 @@ public final class Launcher {
         StartupFailure told = StartupFailure.of(failure, node);
         errors.println(told.line());
         if (told.unexpected()) {
-            log.error("Starting failed unexpectedly", failure);
+            log.error("Startup failed unexpectedly", failure);
         }
     }
 

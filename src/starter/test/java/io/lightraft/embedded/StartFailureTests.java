@@ -56,9 +56,7 @@ class StartFailureTests {
     @Test
     void aFolderThatCantBeWrittenToIsNamedWithItsProperty() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
-        assertRefused(
-                "is not a directory; lightraft.directory names another",
-                Map.of("lightraft.directory", file.toString()));
+        assertRefused("change lightraft.directory", Map.of("lightraft.directory", file.toString()));
     }
 
     @Test

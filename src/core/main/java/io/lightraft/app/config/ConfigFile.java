@@ -51,9 +51,9 @@ public final class ConfigFile {
         } catch (NoSuchFileException e) {
             String absolute = path.toAbsolutePath().toString();
             throw new StartupException(absolute + " does not exist" + FileErrors.remedy(absolute)
-                    + "; -Dlightraft.config=FILE or --lightraft.config=FILE names another file");
+                    + "; to use another file, pass --lightraft.config=FILE or -Dlightraft.config=FILE");
         } catch (CharacterCodingException e) {
-            throw new StartupException(path + " is not a text in UTF-8");
+            throw new StartupException(path + " is not valid UTF-8");
         } catch (IOException e) {
             throw new StartupException(path + " can't be read: " + FileErrors.reason(e));
         }
@@ -146,7 +146,7 @@ public final class ConfigFile {
         try {
             Path unused = Path.of(driver.pathPrefix());
         } catch (InvalidPathException e) {
-            throw block.wrong("pathPrefix", "can't begin the name of a file" + FileErrors.remedy(driver.pathPrefix()));
+            throw block.wrong("pathPrefix", "is not a valid path" + FileErrors.remedy(driver.pathPrefix()));
         }
         return driver;
     }
@@ -170,13 +170,13 @@ public final class ConfigFile {
             if (!ORIGIN.matcher(origin).matches()) {
                 throw block.wrong(
                         "allowedOrigins",
-                        "has \"" + origin + "\"; write each as browsers do, in lower case and without a path:"
+                        "has \"" + origin + "\"; an origin must be in lower case and have no path, such as"
                                 + " \"https://app.example\"");
             }
         }
         for (String host : http.allowedHosts()) {
             if (!HostPort.isHost(host)) {
-                throw block.wrong("allowedHosts", "has \"" + host + "\"; write host names, without scheme and port");
+                throw block.wrong("allowedHosts", "has \"" + host + "\"; expected a host name without scheme or port");
             }
         }
         return http;
@@ -186,7 +186,7 @@ public final class ConfigFile {
         TlsFiles peers = root.values().has("peerTls") ? block("peerTls").read(new TlsFiles("", "", "")) : null;
         TlsFiles clients = root.values().has("clientTls") ? block("clientTls").read(new TlsFiles("", "", null)) : null;
         if (peers != null && cluster.secretFile() != null) {
-            throw root.wrong("cluster.secretFile", "is needless beside [peerTls]; leave one of them out");
+            throw root.wrong("cluster.secretFile", "cannot be combined with [peerTls]; remove one of them");
         }
         return new SecurityConfig(
                 peers,
@@ -200,7 +200,7 @@ public final class ConfigFile {
     private TomlBlock block(String name) {
         JsonNode values = root.values().path(name);
         if (!values.isMissingNode() && !values.isObject()) {
-            throw root.wrong(name, "must be a block [" + name + "]");
+            throw root.wrong(name, "must be a section: [" + name + "]");
         }
         return new TomlBlock(root.file(), root.lines(), name, values);
     }

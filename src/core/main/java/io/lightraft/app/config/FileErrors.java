@@ -15,10 +15,10 @@ public final class FileErrors {
      */
     public static String reason(Throwable failure) {
         if (failure instanceof AccessDeniedException denied) {
-            return "no permission for " + denied.getFile();
+            return "permission denied: " + denied.getFile();
         }
         if (failure instanceof NoSuchFileException missing) {
-            return "there is no file " + missing.getFile();
+            return "no such file: " + missing.getFile();
         }
         boolean bare = failure instanceof FileSystemException other && other.getReason() == null;
         return bare || failure.getMessage() == null ? failure.toString() : failure.getMessage();
@@ -34,7 +34,7 @@ public final class FileErrors {
         String encoding = System.getProperty("sun.jnu.encoding", "UTF-8");
         return ascii || encoding.startsWith("UTF")
                 ? ""
-                : " here: file names are limited to " + encoding
+                : ": file names are limited to " + encoding
                         + " by the locale. Set the environment variable LC_ALL=C.UTF-8";
     }
 }

@@ -85,7 +85,7 @@ final class NodeBlocks {
         if (host.split(NodePattern.NUMBER, -1).length != 2) {
             throw block.wrong(
                     "host",
-                    "must have " + NodePattern.NUMBER + " in it once, where the number of a node belongs, as in"
+                    "must contain " + NodePattern.NUMBER + " exactly once, for the node's number, as in"
                             + " \"lightraft-%d.lightraft\", but is \"" + host + "\"");
         }
         for (String name : List.of(NodePattern.host(host, 0), NodePattern.host(host, last))) {
@@ -93,8 +93,10 @@ final class NodeBlocks {
             if (tooLong || !HostPort.isHost(name) || new HostPort(name, 0).isWildcard()) {
                 throw block.wrong(
                         "host",
-                        "must be a host name without a port, but makes \"" + name + "\""
-                                + (tooLong ? ", which is too long: there are 63 characters between two dots" : ""));
+                        "must be a host name without a port, but expands to \"" + name + "\""
+                                + (tooLong
+                                        ? ", which is too long: at most 63 characters are allowed between two dots"
+                                        : ""));
             }
         }
     }
@@ -108,7 +110,8 @@ final class NodeBlocks {
         if (advertisedRpc.isWildcard() && nodes > 1) {
             throw block.wrong(
                     "rpcAdvertiseAddress",
-                    "must say where the other nodes connect to, as rpcBindAddress is all addresses");
+                    "is required when rpcBindAddress is a wildcard address; set it to the address that other nodes"
+                            + " connect to");
         }
         HostPort reachableHttp = http.isWildcard() ? new HostPort(advertisedRpc.host(), http.port()) : http;
         HostPort advertisedHttp = advertised(block, "httpAdvertiseAddress", keys.httpAdvertiseAddress(), reachableHttp);
@@ -149,8 +152,8 @@ final class NodeBlocks {
             ports.stream().filter(port::clashesWith).findFirst().ifPresent(earlier -> {
                 throw block.wrong(
                         port.key(),
-                        "is " + port.at().port() + ", and so is "
-                                + earlier.block().name() + "." + earlier.key() + "; write another port");
+                        "is " + port.at().port() + ", the same as "
+                                + earlier.block().name() + "." + earlier.key() + "; choose another port");
             });
             ports.add(port);
         }

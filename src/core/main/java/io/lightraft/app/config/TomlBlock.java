@@ -35,7 +35,7 @@ record TomlBlock(String file, Map<String, Integer> lines, String name, JsonNode 
     void refuseUnknown(Collection<String> known) {
         for (String key : values.propertyNames()) {
             if (!known.contains(key)) {
-                throw wrong(key, "is not known; there are " + String.join(", ", known));
+                throw wrong(key, "is an unknown key; valid keys are " + String.join(", ", known));
             }
         }
     }
@@ -69,12 +69,12 @@ record TomlBlock(String file, Map<String, Integer> lines, String name, JsonNode 
         }
         if (component.getType() == List.class) {
             if (!value.isArray() || !value.valueStream().allMatch(JsonNode::isString)) {
-                throw wrong(key, "must be a list of texts in quotes, but is " + value);
+                throw wrong(key, "must be a list of quoted strings, but is " + value);
             }
             return value.valueStream().map(JsonNode::asString).toList();
         }
         if (!value.isString() || value.asString().isBlank()) {
-            throw wrong(key, "must be a text in quotes, but is " + value);
+            throw wrong(key, "must be a quoted string, but is " + value);
         }
         return value.asString();
     }

@@ -22,19 +22,19 @@ public record BackupMeters(ContinuousBackup backup) implements MeterBinder {
                 registry,
                 "lightraft.backup.unsaved",
                 "seconds",
-                "The age of the oldest write that is not in the backup yet",
+                "Age of the oldest write that is not backed up yet",
                 BackupStatus::unsavedSeconds);
         gauge(
                 registry,
                 "lightraft.backup.proven.age",
                 "seconds",
-                "Since a restore of the backup last gave what the cluster has, or since it began",
+                "Time since the backup was last verified by a restore, or since backups began",
                 status -> age(status.unprovenSince()));
         gauge(
                 registry,
                 "lightraft.backup.problems",
                 null,
-                "What is wrong with the backup; /admin/backup has it in words",
+                "Number of backup problems; GET /admin/backup describes them",
                 status -> status.problems().size());
     }
 

@@ -25,8 +25,7 @@ public record CertificateMeters(Supplier<Map<String, List<Validity>>> validities
                         .baseUnit("days")
                         .tag("port", port)
                         .tag("file", validity.file())
-                        .description("Until a certificate of the node, or of its authority, runs out, and nobody"
-                                + " can connect any more")
+                        .description("Days until the node's certificate or its CA certificate expires")
                         .register(registry)));
     }
 

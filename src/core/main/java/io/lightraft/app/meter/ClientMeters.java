@@ -22,15 +22,15 @@ public record ClientMeters(RequestLog requests, QueryListener listener, HranaApi
                 timers.show(
                         "lightraft.sql.requests",
                         Tags.of("purpose", lower(purpose), "outcome", lower(outcome)),
-                        "Requests of clients, until they had the answer",
+                        "Duration of client requests",
                         requests.durations(purpose, outcome));
             }
         }
         Gauge.builder("lightraft.nc.sessions", listener, QueryListener::sessions)
-                .description("Clients that are connected as by nc")
+                .description("Open connections to the nc port")
                 .register(registry);
         Gauge.builder("lightraft.hrana.streams", hrana, HranaApi::openStreams)
-                .description("Streams of libSQL's clients that wait for their next request")
+                .description("Idle libSQL (Hrana) streams")
                 .register(registry);
     }
 

@@ -40,27 +40,39 @@ public final class ReplicaMeters implements MeterBinder {
                     registry,
                     "lightraft.raft.role",
                     Tags.of("role", role.name().toLowerCase(Locale.ROOT)),
-                    "1 for the role that the node has",
+                    "1 for the node's current Raft role, 0 for the others",
                     now -> now.role() == role ? 1 : 0);
         }
-        gauge(registry, "lightraft.ready", "1 if the node has caught up and serves", now -> now.ready() ? 1 : 0);
-        gauge(registry, "lightraft.raft.term", "Raft's term", ReplicaStatus::term);
-        gauge(registry, "lightraft.raft.commit.index", "Up to where the log is committed", ReplicaStatus::commitIndex);
-        gauge(registry, "lightraft.raft.applied.index", "Up to where it is applied here", ReplicaStatus::lastApplied);
+        gauge(
+                registry,
+                "lightraft.ready",
+                "1 if the node has caught up and serves requests",
+                now -> now.ready() ? 1 : 0);
+        gauge(registry, "lightraft.raft.term", "Current Raft term", ReplicaStatus::term);
+        gauge(
+                registry,
+                "lightraft.raft.commit.index",
+                "Index of the last committed log entry",
+                ReplicaStatus::commitIndex);
+        gauge(
+                registry,
+                "lightraft.raft.applied.index",
+                "Index of the last log entry applied on this node",
+                ReplicaStatus::lastApplied);
         gauge(
                 registry,
                 "lightraft.raft.waiting.writers",
-                "On the leader: how many writers wait for a transaction's write lock",
+                "On the leader: number of writers waiting for a transaction's write lock",
                 now -> now.counts().waitingWriters());
         counter(
                 registry,
                 "lightraft.raft.leader.changes",
-                "How often the node learned of a new leader or term",
+                "Number of leader or term changes seen by this node",
                 now -> now.counts().leaderChanges());
         counter(
                 registry,
                 "lightraft.snapshots.installed",
-                "How often another node's state took the place of its own",
+                "Number of snapshots installed from other nodes",
                 now -> now.counts().snapshotsInstalled());
         now(registry);
     }
@@ -113,7 +125,7 @@ public final class ReplicaMeters implements MeterBinder {
                 registry,
                 "lightraft.raft.peer.lag.entries",
                 tags,
-                "On the leader: by how many entries the peer's log is behind",
+                "On the leader: number of log entries by which the peer is behind",
                 now -> of(now, peer, MemberStatus::lag));
     }
 

@@ -21,21 +21,21 @@ public record StorageMeters(Replica<?> replica, Snapshots snapshots, DurableLog 
         timers.show(
                 "lightraft.raft.log.sync",
                 Tags.empty(),
-                "Making the log durable, which every write waits for",
+                "Duration of fsync on the Raft log, which every write waits for",
                 replica.logSyncs());
-        timers.show("lightraft.apply", Tags.empty(), "Applying a batch of committed entries", replica.applies());
-        timers.show("lightraft.snapshots.made", Tags.empty(), "Making a snapshot", snapshots.durations());
+        timers.show("lightraft.apply", Tags.empty(), "Time to apply a batch of committed entries", replica.applies());
+        timers.show("lightraft.snapshots.made", Tags.empty(), "Time to create a snapshot", snapshots.durations());
         Gauge.builder("lightraft.raft.log.size", log, DurableLog::fileBytes)
                 .baseUnit(BaseUnits.BYTES)
-                .description("The files of the Raft log")
+                .description("Size of the Raft log on disk")
                 .register(registry);
         Gauge.builder("lightraft.database.size", database, StorageMeters::bytes)
                 .baseUnit(BaseUnits.BYTES)
-                .description("The SQLite file, and its write-ahead log")
+                .description("Size of the SQLite file and its write-ahead log")
                 .register(registry);
         Gauge.builder("lightraft.disk.free", database, Directories::freeBytes)
                 .baseUnit(BaseUnits.BYTES)
-                .description("What the disk of the SQLite file has left")
+                .description("Free space on the disk of the SQLite file")
                 .register(registry);
     }
 

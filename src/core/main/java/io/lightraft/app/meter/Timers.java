@@ -20,7 +20,7 @@ record Timers(MeterRegistry registry) {
                 .register(registry);
         TimeGauge.builder(name + ".max", durations, TimeUnit.NANOSECONDS, DurationStats::longestNanos)
                 .tags(tags)
-                .description(description + "; the longest of the last minute or two")
+                .description(description + " (maximum over the last one to two minutes)")
                 .register(registry);
     }
 }

@@ -21,7 +21,7 @@ public record TransactionMeters(TransactionServer transactions) implements Meter
     public void bindTo(MeterRegistry registry) {
         TransactionStats stats = transactions.stats();
         Gauge.builder("lightraft.sql.transactions", transactions, TransactionServer::openTransactions)
-                .description("On the leader: open transactions, of all nodes' clients")
+                .description("On the leader: open transactions in the whole cluster")
                 .register(registry);
         Gauge.builder("lightraft.sql.lock.waiting", transactions, TransactionServer::waitingForLock)
                 .description("On the leader: writes, statements and COMMITs that are waiting for the write lock")
@@ -39,7 +39,7 @@ public record TransactionMeters(TransactionServer transactions) implements Meter
                         "lightraft.sql.commit.groups",
                         stats,
                         now -> now.groups().count())
-                .description("Groups in which concurrent transactions were committed")
+                .description("Number of group commits of concurrent transactions")
                 .register(registry);
         FunctionCounter.builder(
                         "lightraft.sql.commit.group.members",
@@ -78,7 +78,7 @@ public record TransactionMeters(TransactionServer transactions) implements Meter
         private Counter register(String id) {
             return Counter.builder("lightraft.sql.statement.conflicts")
                     .tag("statement", id)
-                    .description("Conflicts by statement; the list of transactions has the SQL of each id")
+                    .description("Conflicts by statement; GET /admin/transactions shows the SQL for each id")
                     .register(registry);
         }
     }

@@ -16,7 +16,7 @@ public record TransportMeters(Supplier<@Nullable String> otherClusters) implemen
     @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("lightraft.other.clusters", () -> otherClusters.get() == null ? 0 : 1)
-                .description("1 while a node that has data of another cluster takes itself for a member")
+                .description("1 while a node with another cluster's data is trying to act as a member of this one")
                 .register(registry);
     }
 }

@@ -51,10 +51,11 @@ public final class Preflight {
         for (NodeConfig node : nodes) {
             if (!node.rpc().isLoopback()) {
                 throw new StartupException("other machines can reach the rpc port of node " + node.index() + " ("
-                        + node.rpc() + "), and whoever does so can change all data. Put a file with a long secret on"
-                        + " each node and name it in lightraft.toml: [cluster] secretFile = \"cluster.secret\". Or give"
-                        + " the nodes certificates in a block [peerTls]; or write [cluster] insecurePeers = true if all"
-                        + " of the network is trusted");
+                        + node.rpc()
+                        + ") without authentication, and could change all data. Put a file with a long"
+                        + " secret on each node and set it in lightraft.toml: [cluster] secretFile = \"cluster.secret\". Or give"
+                        + " the nodes certificates in [peerTls], or set [cluster] insecurePeers = true if"
+                        + " the whole network is trusted");
             }
         }
     }
@@ -65,11 +66,11 @@ public final class Preflight {
         }
         for (NodeConfig node : nodes) {
             if (!node.client().isLoopback() || !node.http().isLoopback()) {
-                throw new StartupException("other machines can reach node " + node.index() + " (nc " + node.client()
-                        + ", http " + node.http()
-                        + "), and nobody has to log in. Put a password into a file and name it"
-                        + " in lightraft.toml: [cluster] adminPasswordFile = \"admin.password\". Or write [cluster]"
-                        + " insecureClients = true if everybody there may read and change all data");
+                throw new StartupException(
+                        "other machines can reach node " + node.index() + " (nc " + node.client()
+                                + ", http " + node.http()
+                                + ") without logging in. Put a password in a file and set it in lightraft.toml:"
+                                + " [cluster] adminPasswordFile = \"admin.password\". Or set [cluster] insecureClients = true if everyone on the network may read and change all data");
             }
         }
     }
@@ -86,10 +87,10 @@ public final class Preflight {
                     && address != null
                     && isLoopback(address)
                     && !cluster.nodes().stream().allMatch(other -> isLoopback(resolve(other.advertisedRpc())))) {
-                throw new StartupException(rpc.host() + " (rpc of node " + node.index() + ") is "
-                        + address.getHostAddress() + " on this machine, where no other machine can connect to it. Give"
-                        + " the name the machine's real address in /etc/hosts, or write that address into"
-                        + " lightraft.toml instead of the name");
+                throw new StartupException(
+                        rpc.host() + " (rpc of node " + node.index() + ") resolves to " + address.getHostAddress()
+                                + ", a loopback address that other machines cannot reach. Map the name to this"
+                                + " machine's real address in /etc/hosts, or use that address in lightraft.toml");
             }
         }
     }
@@ -148,19 +149,19 @@ public final class Preflight {
         String lower = message.toLowerCase(Locale.ROOT);
         String port = "port " + endpoint.port() + " on " + endpoint.host();
         if (lower.contains("in use")) {
-            return port + " is in use (" + user + "); stop what listens there, or give the node another port";
+            return port + " is in use (" + user + "); stop the process that uses it, or give the node another port";
         }
         if (lower.contains("cannot assign") || lower.contains("can't assign")) {
             return endpoint.host() + " (" + user + ") is not an address of this machine";
         }
-        return port + " can't be listened on (" + user + "): " + message;
+        return "cannot listen on " + port + " (" + user + "): " + message;
     }
 
     private static void release(ServerSocket socket) {
         try {
             socket.close();
         } catch (IOException e) {
-            throw new StartupException("a port that was looked at can't be closed: " + e.getMessage());
+            throw new StartupException("cannot release a port after checking that it is free: " + e.getMessage());
         }
     }
 
@@ -177,7 +178,7 @@ public final class Preflight {
             }
         } catch (IOException e) {
             throw new StartupException("node " + node + " can't write to its data: " + FileErrors.reason(e)
-                    + ". Give all of it to the user who runs the node: chown -R USER " + driver.directory());
+                    + ". The user who runs the node must own all of its files: chown -R USER " + driver.directory());
         }
     }
 
@@ -194,8 +195,8 @@ public final class Preflight {
             String reason = e instanceof FileAlreadyExistsException exists
                     ? exists.getFile() + " is not a directory"
                     : FileErrors.reason(e);
-            throw new StartupException("the " + use + " directory " + directory + " is not writable: " + reason + "; "
-                    + setting + " names another");
+            throw new StartupException("the " + use + " directory " + directory + " is not writable: " + reason
+                    + "; to use another directory, change " + setting);
         }
     }
 }

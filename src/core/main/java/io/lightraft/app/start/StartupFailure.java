@@ -20,7 +20,9 @@ public record StartupFailure(String line, boolean unexpected) {
             if (cause instanceof BindException) {
                 // The port was free when Preflight checked. At the next start, Preflight will name it.
                 return new StartupFailure(
-                        "a port of node " + node.index() + " was taken while it started; start it again", false);
+                        "a port of node " + node.index()
+                                + " was taken by another process during startup; start the node again",
+                        false);
             }
             if (cause instanceof StartupException) {
                 return new StartupFailure(oneLine(cause), false);

@@ -22,13 +22,13 @@ public final class CertificateFailure {
         String reason = String.valueOf(failure.getMessage());
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException) {
-                return "its certificate has run out. Replace it there; no restart is needed";
+                return "its certificate has expired. Replace it there; no restart is needed";
             } else if (cause instanceof CertificateNotYetValidException) {
                 return "its certificate is not valid yet. Compare the clocks of both machines";
             } else if (cause instanceof CertPathBuilderException) {
-                return "its certificate comes from an authority that is not known here. " + authority;
+                return "its certificate is from an unknown certificate authority. " + authority;
             } else if (cause instanceof CertificateException) {
-                reason = "its certificate is refused: " + cause.getMessage();
+                reason = "its certificate was rejected: " + cause.getMessage();
             }
         }
         return reason;

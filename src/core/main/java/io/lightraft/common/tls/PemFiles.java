@@ -69,7 +69,7 @@ final class PemFiles implements Credentials {
     public void check(X509Certificate[] others, String authType, boolean server) throws CertificateException {
         for (X509Certificate other : others) {
             if (other.getNotAfter().toInstant().isBefore(Instant.now())) {
-                throw new CertificateExpiredException("the other side's certificate ran out on "
+                throw new CertificateExpiredException("the peer's certificate expired on "
                         + other.getNotAfter().toInstant() + ". Replace it there; no restart is needed");
             }
         }
@@ -124,14 +124,12 @@ final class PemFiles implements Credentials {
             if (!times().equals(content.times())) {
                 content = read();
                 lastFailure = "";
-                log.info("took over the changed certificate {}", files.certificate());
+                log.info("reloaded the certificate {}", files.certificate());
             }
         } catch (IOException | GeneralSecurityException | IllegalStateException e) {
             if (!lastFailure.equals(e.toString())) {
                 log.warn(
-                        "The changed certificate {} can't be used, the old one stays: {}",
-                        files.certificate(),
-                        e.toString());
+                        "Cannot reload the certificate {}; keeping the old one: {}", files.certificate(), e.toString());
             }
             lastFailure = e.toString();
         }
@@ -150,13 +148,12 @@ final class PemFiles implements Credentials {
 
     private Content read() throws IOException, GeneralSecurityException {
         List<FileTime> times = times();
-        X509Certificate[] chain = content(files.certificate(), "certificate in PEM", PemContent::getCertificates)
+        X509Certificate[] chain = content(files.certificate(), "PEM certificate", PemContent::getCertificates)
                 .toArray(X509Certificate[]::new);
-        PrivateKey key =
-                content(files.privateKey(), "private key in PEM without a passphrase", PemContent::getPrivateKey);
+        PrivateKey key = content(files.privateKey(), "unencrypted PEM private key", PemContent::getPrivateKey);
         if (!fits(key, chain[0].getPublicKey())) {
             throw new GeneralSecurityException(
-                    files.privateKey() + " holds no private key that belongs to " + files.certificate());
+                    files.privateKey() + " has no private key that matches " + files.certificate());
         }
         List<X509Certificate> authorities = files.ca() == null ? null : authorities(files.ca());
         warnIfTooEarly(chain);
@@ -169,7 +166,7 @@ final class PemFiles implements Credentials {
         try {
             return Objects.requireNonNull(part.apply(content));
         } catch (RuntimeException e) {
-            throw new GeneralSecurityException(file + " holds no " + kind + ": " + e.getMessage(), e);
+            throw new GeneralSecurityException(file + " contains no " + kind + ": " + e.getMessage(), e);
         }
     }
 
@@ -181,8 +178,8 @@ final class PemFiles implements Credentials {
                 .orElseThrow();
         if (beginning.isAfter(Instant.now())) {
             log.warn(
-                    "the certificate {} is not valid before {}, and nobody can connect until then. Look whether this"
-                            + " machine's clock is right, or replace the file; no restart is needed",
+                    "the certificate {} is not valid before {}; connections fail until then. Check this machine's"
+                            + " clock, or replace the file; no restart is needed",
                     files.certificate(),
                     beginning);
         }
@@ -207,7 +204,7 @@ final class PemFiles implements Credentials {
     }
 
     static List<X509Certificate> authorities(String ca) throws IOException, GeneralSecurityException {
-        return content(ca, "certificate in PEM", PemContent::getCertificates);
+        return content(ca, "PEM certificate", PemContent::getCertificates);
     }
 
     /**

@@ -42,10 +42,10 @@ public final class RefusedCertificates {
                 && (!said || ALERT.matcher(String.valueOf(failure.getMessage())).find())
                 && lastLogged.compareAndSet(last, now)) {
             log.warn(
-                    "{} {} the certificate of this node, and others may do so, too. It has run out, lacks the host's"
-                            + " name that the client uses, or comes from an authority that the client doesn't know",
+                    "{} {} this node's certificate; other clients may be affected too. The certificate has expired,"
+                            + " lacks the host name that the client uses, or is from a CA that the client doesn't trust",
                     client,
-                    said ? "refuses" : "seems to refuse");
+                    said ? "rejected" : "seems to have rejected");
         }
     }
 }

@@ -38,8 +38,8 @@ final class SharedSecret implements Credentials {
 
     SharedSecret(String secret) throws GeneralSecurityException {
         if (secret.length() < MIN_LENGTH) {
-            throw new GeneralSecurityException("the secret has " + secret.length() + " characters, and needs "
-                    + MIN_LENGTH + " at least. This makes a good one: openssl rand -hex 32");
+            throw new GeneralSecurityException("the secret has " + secret.length() + " characters but needs at least "
+                    + MIN_LENGTH + ". Generate one with: openssl rand -hex 32");
         }
         this.secret = new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), HMAC);
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -84,7 +84,7 @@ final class SharedSecret implements Credentials {
         } catch (GeneralSecurityException e) {
             throw new CertificateException(e);
         }
-        throw new CertificateException("it has another secret than this node: check " + HowTo.NAME_SECRET);
+        throw new CertificateException("its cluster secret differs from this node's: check " + HowTo.NAME_SECRET);
     }
 
     @Override

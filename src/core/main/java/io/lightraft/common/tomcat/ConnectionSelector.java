@@ -26,7 +26,7 @@ final class ConnectionSelector {
         } catch (ClosedSelectorException e) {
             return false;
         } catch (IOException e) {
-            log.debug("a thread leaves its connection", e); // usually out of file descriptors
+            log.debug("stopped waiting for the next request on a connection", e); // usually out of file descriptors
         }
         close();
         return false;
@@ -48,7 +48,7 @@ final class ConnectionSelector {
             try {
                 selector.close();
             } catch (IOException e) {
-                log.debug("a selector can't be closed", e);
+                log.debug("failed to close a selector", e);
             }
             selector = null;
         }

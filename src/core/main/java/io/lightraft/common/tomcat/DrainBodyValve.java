@@ -58,7 +58,7 @@ public final class DrainBodyValve extends ValveBase {
                 }
             }
         } catch (IOException e) {
-            container.getLogger().debug("the rest of a body can't be read", e);
+            container.getLogger().debug("failed to read the rest of a request body", e);
         }
         return false;
     }

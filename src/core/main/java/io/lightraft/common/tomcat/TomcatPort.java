@@ -150,7 +150,7 @@ public final class TomcatPort implements AutoCloseable {
             tomcat.start();
         } catch (LifecycleException e) {
             close();
-            throw new IOException("the port " + connector.getPort() + " can't be opened", e);
+            throw new IOException("cannot open port " + connector.getPort(), e);
         }
     }
 
@@ -184,7 +184,7 @@ public final class TomcatPort implements AutoCloseable {
             tomcat.stop();
             tomcat.destroy();
         } catch (LifecycleException e) {
-            log.debug("a port did not close as it should", e);
+            log.debug("failed to close a port", e);
         }
     }
 }

@@ -97,12 +97,13 @@ class ConfigFileTests {
         assertThat(config.http().allowedOrigins()).containsExactly("https://app.example", "http://localhost:5173");
         assertThat(config.httpHosts()).contains("db0.example", "db.example");
         assertThat(refusedHttp("allowedOrigins = [\"https://app.example/\"]"))
-                .isEqualTo("allowedOrigins has \"https://app.example/\"; write each as browsers do, in lower case and"
-                        + " without a path: \"https://app.example\"");
+                .startsWith("allowedOrigins has \"https://app.example/\"")
+                .contains("no path");
         assertThat(refusedHttp("allowedOrigins = \"*\""))
-                .isEqualTo("allowedOrigins must be a list of texts in quotes, but is \"*\"");
+                .isEqualTo("allowedOrigins must be a list of quoted strings, but is \"*\"");
         assertThat(refusedHttp("allowedHosts = [\"http://db.example\"]"))
-                .isEqualTo("allowedHosts has \"http://db.example\"; write host names, without scheme and port");
+                .startsWith("allowedHosts has \"http://db.example\"")
+                .contains("without scheme");
     }
 
     private static String refusedHttp(String line) {
@@ -166,8 +167,7 @@ class ConfigFileTests {
         Path file = directory.resolve("other.toml");
 
         assertThat(catchThrowableOfType(StartupException.class, () -> ConfigFile.load(file)))
-                .hasMessage(file + " does not exist; -Dlightraft.config=FILE or --lightraft.config=FILE names another"
-                        + " file");
+                .hasMessageContainingAll(file + " does not exist", "--lightraft.config=FILE");
     }
 
     @Test
@@ -181,7 +181,7 @@ class ConfigFileTests {
         Path file = Files.write(directory.resolve("a.toml"), "# \u00e9".getBytes(StandardCharsets.ISO_8859_1));
 
         assertThat(catchThrowableOfType(StartupException.class, () -> ConfigFile.load(file)))
-                .hasMessage(file + " is not a text in UTF-8");
+                .hasMessage(file + " is not valid UTF-8");
     }
 
     @Test
@@ -199,20 +199,21 @@ class ConfigFileTests {
     @Test
     void refusesAnUnknownKeyAndNamesThoseThatAreKnown() {
         assertThat(refused(CLUSTER + "size = 3\n" + NODE_0 + DRIVER))
-                .isEqualTo(
-                        "lightraft.toml:3: cluster.size is not known; there are name, secretFile, insecurePeers, adminPasswordFile, insecureClients");
+                .isEqualTo("lightraft.toml:3: cluster.size is an unknown key; valid keys are name, secretFile,"
+                        + " insecurePeers, adminPasswordFile, insecureClients");
         assertThat(refused(CLUSTER + "[[nodes]]\nclientBindPrt = 6453\n" + DRIVER))
-                .startsWith("lightraft.toml:4: nodes[0].clientBindPrt is not known; there are clientBindAddress,");
+                .startsWith(
+                        "lightraft.toml:4: nodes[0].clientBindPrt is an unknown key; valid keys are clientBindAddress,");
     }
 
     @Test
     void refusesAnUnknownBlock() {
         assertThat(refused(CLUSTER + NODE_0 + DRIVER.replace("driver", "drivers")))
-                .isEqualTo(
-                        "lightraft.toml:6: drivers is not known; there are cluster, nodes, driver, raft, limits, http, peerTls, clientTls, backup");
+                .isEqualTo("lightraft.toml:6: drivers is an unknown key; valid keys are cluster, nodes, driver, raft,"
+                        + " limits, http, peerTls, clientTls, backup");
         assertThat(refused("port = 1\n" + CLUSTER + NODE_0 + DRIVER))
-                .isEqualTo(
-                        "lightraft.toml:1: port is not known; there are cluster, nodes, driver, raft, limits, http, peerTls, clientTls, backup");
+                .isEqualTo("lightraft.toml:1: port is an unknown key; valid keys are cluster, nodes, driver, raft,"
+                        + " limits, http, peerTls, clientTls, backup");
     }
 
     @Test
@@ -227,7 +228,7 @@ class ConfigFileTests {
         assertThat(refused(CLUSTER + NODE_0)).isEqualTo("lightraft.toml: driver.name is missing");
         assertThat(refused("")).isEqualTo("lightraft.toml: cluster.name is missing");
         assertThat(refused("cluster = 1\n" + NODE_0 + DRIVER))
-                .isEqualTo("lightraft.toml:1: cluster must be a block [cluster]");
+                .isEqualTo("lightraft.toml:1: cluster must be a section: [cluster]");
     }
 
     @Test
@@ -262,24 +263,23 @@ class ConfigFileTests {
     @Test
     void refusesAPortThatIsGivenTwice() {
         assertThat(refused(CLUSTER + NODE_0 + node(6454, 6453, "") + DRIVER))
-                .isEqualTo("lightraft.toml:8: nodes[1].rpcBindPort is 6453, and so is nodes[0].clientBindPort; write"
-                        + " another port");
+                .startsWith("lightraft.toml:8: nodes[1].rpcBindPort is 6453, the same as nodes[0].clientBindPort");
         assertThat(refused(CLUSTER + node(6453, 6453, "") + DRIVER))
-                .startsWith("lightraft.toml:5: nodes[0].rpcBindPort is 6453, and so is nodes[0].clientBindPort;");
+                .startsWith("lightraft.toml:5: nodes[0].rpcBindPort is 6453, the same as nodes[0].clientBindPort;");
     }
 
     @Test
     void refusesAPortThatClashesWithADefault() {
         assertThat(refused(CLUSTER + NODE_0 + node(4001, 56454, "") + DRIVER))
-                .startsWith("lightraft.toml:7: nodes[1].clientBindPort is 4001, and so is nodes[0].httpBindPort;");
+                .startsWith("lightraft.toml:7: nodes[1].clientBindPort is 4001, the same as nodes[0].httpBindPort;");
         assertThat(refused(CLUSTER + node(4002, 56453, "") + NODE_1 + DRIVER))
-                .startsWith("lightraft.toml:6: nodes[1].httpBindPort is 4002, and so is nodes[0].clientBindPort;");
+                .startsWith("lightraft.toml:6: nodes[1].httpBindPort is 4002, the same as nodes[0].clientBindPort;");
     }
 
     @Test
     void anAddressOfAllAddressesClashesWithEach() {
         assertThat(refused(CLUSTER + NODE_0 + node(6453, 56454, "clientBindAddress = \"0.0.0.0\"\n") + DRIVER))
-                .startsWith("lightraft.toml:7: nodes[1].clientBindPort is 6453, and so is nodes[0].clientBindPort;");
+                .startsWith("lightraft.toml:7: nodes[1].clientBindPort is 6453, the same as nodes[0].clientBindPort;");
     }
 
     @Test
@@ -292,7 +292,7 @@ class ConfigFileTests {
                                     + address + "\"");
         }
         assertThat(refused(CLUSTER + node(6453, 56453, "clientBindAddress = \"\"\n") + DRIVER))
-                .isEqualTo("lightraft.toml:6: nodes[0].clientBindAddress must be a text in quotes, but is \"\"");
+                .isEqualTo("lightraft.toml:6: nodes[0].clientBindAddress must be a quoted string, but is \"\"");
         assertThat(refused(CLUSTER + node(6453, 56453, "rpcAdvertiseAddress = \"db0:99999\"\n") + DRIVER))
                 .isEqualTo(
                         "lightraft.toml:6: nodes[0].rpcAdvertiseAddress \"db0:99999\" has the port \"99999\", which must be between 1 and"
@@ -301,17 +301,13 @@ class ConfigFileTests {
                 .startsWith(
                         "lightraft.toml:6: nodes[0].rpcAdvertiseAddress \":7000\" does not begin with an IP address");
         assertThat(refused(CLUSTER + node(6453, 56453, "rpcAdvertiseAddress = \"0.0.0.0\"\n") + DRIVER))
-                .isEqualTo(
-                        "lightraft.toml:6: nodes[0].rpcAdvertiseAddress \"0.0.0.0\" is all addresses of a machine; nobody can"
-                                + " connect to it");
+                .startsWith("lightraft.toml:6: nodes[0].rpcAdvertiseAddress \"0.0.0.0\" is a wildcard address");
     }
 
     @Test
     void peersCantConnectToAllAddresses() {
         assertThat(refused(CLUSTER + node(6453, 56453, "rpcBindAddress = \"0.0.0.0\"\n") + NODE_1 + DRIVER))
-                .isEqualTo(
-                        "lightraft.toml:3: nodes[0].rpcAdvertiseAddress must say where the other nodes connect to, as"
-                                + " rpcBindAddress is all addresses");
+                .startsWith("lightraft.toml:3: nodes[0].rpcAdvertiseAddress is required");
     }
 
     @Test

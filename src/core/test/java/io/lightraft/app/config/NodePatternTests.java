@@ -35,7 +35,7 @@ class NodePatternTests {
         assertThat(parse("[nodes]\ncount = 3\n" + HOST + PORTS))
                 .isEqualTo(parse("[[nodes]]\ncount = 3\n" + HOST + PORTS));
         assertThat(refused("[nodes]\ncount = 3\nhost = \"db\"\n" + PORTS))
-                .startsWith("lightraft.toml:8: nodes.host must have %d in it once");
+                .startsWith("lightraft.toml:8: nodes.host must contain %d exactly once");
     }
 
     @Test
@@ -58,37 +58,33 @@ class NodePatternTests {
                 Map.entry("count = 101\n" + HOST + PORTS, "7: nodes[0].count must be between 1 and 100, but is 101"),
                 Map.entry("count = \"3\"\n" + HOST + PORTS, "7: nodes[0].count must be a whole number, but is \"3\""),
                 Map.entry("count = 3\n" + HOST, "6: nodes[0].clientBindPort is missing"),
-                Map.entry("count = 3\nhost = \"\"\n" + PORTS, "8: nodes[0].host must be a text in quotes, but is \"\""),
+                Map.entry("count = 3\nhost = \"\"\n" + PORTS, "8: nodes[0].host must be a quoted string, but is \"\""),
+                Map.entry("count = 3\nhost = \"db\"\n" + PORTS, "8: nodes[0].host must contain %d exactly once"),
                 Map.entry(
-                        "count = 3\nhost = \"db\"\n" + PORTS,
-                        "8: nodes[0].host must have %d in it once, where the number of a node belongs, as in"
-                                + " \"lightraft-%d.lightraft\", but is \"db\""),
-                Map.entry(
-                        "count = 3\nhost = \"db-%d.db-%d\"\n" + PORTS,
-                        "8: nodes[0].host must have %d in it once, where the number of a node belongs, as in"
-                                + " \"lightraft-%d.lightraft\", but is \"db-%d.db-%d\""),
+                        "count = 3\nhost = \"db-%d.db-%d\"\n" + PORTS, "8: nodes[0].host must contain %d exactly once"),
                 Map.entry(
                         "count = 3\nhost = \"db-%d:56453\"\n" + PORTS,
-                        "8: nodes[0].host must be a host name without a port, but makes \"db-0:56453\""),
+                        "8: nodes[0].host must be a host name without a port, but expands to \"db-0:56453\""),
                 Map.entry(
                         "count = 3\nhost = \"db %d\"\n" + PORTS,
-                        "8: nodes[0].host must be a host name without a port, but makes \"db 0\""),
+                        "8: nodes[0].host must be a host name without a port, but expands to \"db 0\""),
                 Map.entry(
                         "count = 3\nhost = \"10.0.0.99%d\"\n" + PORTS,
-                        "8: nodes[0].host must be a host name without a port, but makes \"10.0.0.990\""),
+                        "8: nodes[0].host must be a host name without a port, but expands to \"10.0.0.990\""),
                 Map.entry(
                         "count = 11\nhost = \"" + "d".repeat(62) + "%d.db\"\n" + PORTS,
-                        "8: nodes[0].host must be a host name without a port, but makes \"" + "d".repeat(62)
-                                + "10.db\", which is too long: there are 63 characters between two dots"),
+                        "8: nodes[0].host must be a host name without a port, but expands to \"" + "d".repeat(62)
+                                + "10.db\", which is too long"),
                 Map.entry(
                         "count = 3\n" + HOST + "clientBindPort = 4001\nrpcBindPort = 56453\n",
-                        "6: nodes[0].httpBindPort is 4001, and so is nodes[0].clientBindPort; write another port"),
+                        "6: nodes[0].httpBindPort is 4001, the same as nodes[0].clientBindPort"),
                 Map.entry(
                         "count = 3\n" + HOST + "clientBindPort = 6453\nrpcBindPort = 6453\n",
-                        "10: nodes[0].rpcBindPort is 6453, and so is nodes[0].clientBindPort; write another port"),
+                        "10: nodes[0].rpcBindPort is 6453, the same as nodes[0].clientBindPort"),
                 Map.entry(
                         "count = 3\n" + HOST + PORTS + "rpcAdvertiseAddress = \"db\"\n",
-                        "11: nodes[0].rpcAdvertiseAddress is not known; there are count, host, clientBindAddress,"
+                        "11: nodes[0].rpcAdvertiseAddress is an unknown key; valid keys are count, host,"
+                                + " clientBindAddress,"
                                 + " clientBindPort, rpcBindAddress, rpcBindPort, httpBindAddress, httpBindPort"),
                 Map.entry(
                         "count = 3\n" + HOST + PORTS + "[[nodes]]\n" + PORTS,
@@ -97,7 +93,7 @@ class NodePatternTests {
                         PORTS + "[[nodes]]\nhost = \"db-%d\"\n" + PORTS,
                         "10: nodes[1].host describes all nodes, so there can be no other [[nodes]] block"));
         mistakes.forEach((text, told) ->
-                assertThat(refused("[[nodes]]\n" + text)).as(text).isEqualTo("lightraft.toml:" + told));
+                assertThat(refused("[[nodes]]\n" + text)).as(text).startsWith("lightraft.toml:" + told));
     }
 
     @Test

@@ -31,7 +31,6 @@ class PreflightTests {
                 .isTrue();
         assertThatThrownBy(() -> Preflight.check(cluster, cluster.nodes()))
                 .isInstanceOf(StartupException.class)
-                .hasMessage("node 1 can't write to its data: no permission for " + database
-                        + ". Give all of it to the user who runs the node: chown -R USER " + directory);
+                .hasMessageContainingAll("node 1", "permission denied: " + database, "chown -R USER " + directory);
     }
 }

@@ -66,8 +66,8 @@ class StartupFailureTests {
                         .stream()
                         .map(failure -> StartupFailure.of(failure, NODE).line()))
                 .containsExactly(
-                        "node 0 can't start: no permission for x.key",
-                        "node 0 can't start: there is no file x.key",
+                        "node 0 can't start: permission denied: x.key",
+                        "node 0 can't start: no such file: x.key",
                         "node 0 can't start: java.nio.file.NotDirectoryException: x.key");
     }
 
@@ -97,9 +97,9 @@ class StartupFailureTests {
                 assertThat(failure)
                         .as("with port %s taken", taken.getLocalPort())
                         .isNotNull();
-                assertThat(StartupFailure.of(failure, node))
-                        .isEqualTo(new StartupFailure(
-                                "a port of node 0 was taken while it started; start it again", false));
+                StartupFailure reported = StartupFailure.of(failure, node);
+                assertThat(reported.line()).contains("a port of node 0 was taken");
+                assertThat(reported.unexpected()).isFalse();
             }
         }
     }

@@ -70,7 +70,7 @@ class TlsTests {
     void aSecretIsTooGoodToBeGuessed() {
         assertThatThrownBy(() -> Tls.of("password"))
                 .isInstanceOf(GeneralSecurityException.class)
-                .hasMessageContaining("needs 32 at least");
+                .hasMessageContaining("at least 32");
     }
 
     @Test
@@ -107,7 +107,7 @@ class TlsTests {
             assertThatThrownBy(() -> Tls.of(files))
                     .isInstanceOf(GeneralSecurityException.class)
                     .hasMessageStartingWith(files.privateKey() + " ")
-                    .hasMessageContaining("without a passphrase");
+                    .hasMessageContaining("unencrypted");
         }
     }
 

@@ -94,7 +94,7 @@ class RefusedCertificatesTests {
 
     private static void refuseFiveTimes(TlsFiles node, SSLContext client, CapturedOutput log, int lines)
             throws Exception {
-        String line = "127.0.0.1 refuses the certificate of this node";
+        String line = "127.0.0.1 rejected this node's certificate";
         try (ClientWatch clients = new ClientWatch();
                 HttpListener listener = listener(node, clients)) {
             listener.start();

@@ -85,22 +85,22 @@ public final class BackupsCommand extends ArchiveCommand {
             }
             listRanges(branch);
             out.println("  " + size(branch.bytes()) + ": "
-                    + count(branch.copies(), "copy", "copies") + " of the state, "
-                    + count(branch.pieces(), "piece", "pieces") + " of the log");
+                    + count(branch.copies(), "copy", "copies") + " of the database, "
+                    + count(branch.pieces(), "file", "files") + " of the log");
             out.println(branch.newestProof()
-                    .map(proof -> "  proven " + time(proof.atMillis()) + ", up to index " + proof.index())
-                    .orElse("  not proven yet: backups --check does it now"));
+                    .map(proof -> "  verified " + time(proof.atMillis()) + ", up to index " + proof.index())
+                    .orElse("  not verified yet; run backups --check"));
         }
         return ExitCode.DONE;
     }
 
     private void listRanges(Branch branch) {
         branch.ranges()
-                .forEach(range -> out.println("  any moment from "
+                .forEach(range -> out.println("  restorable to any moment from "
                         + time(range.from().clockMillis()) + " to " + time(range.lastMillis()) + ", index "
                         + range.from().index() + " to " + range.lastIndex()));
         branch.gaps()
-                .forEach(gap -> out.println("  missing in the log: "
+                .forEach(gap -> out.println("  missing from the log: "
                         + (gap.first() == gap.last()
                                 ? "entry " + gap.first()
                                 : "entries " + gap.first() + " to " + gap.last())));
@@ -127,22 +127,22 @@ public final class BackupsCommand extends ArchiveCommand {
                 .filter(each -> each.lastWriteMillisAtOrBefore(millis) > 0)
                 .max(Comparator.comparing((Branch each) -> each.lastWriteMillisAtOrBefore(millis))
                         .thenComparing(Branch::id))
-                .orElseThrow(() -> new IOException("the log at " + place + " begins later than " + time(millis)));
+                .orElseThrow(() -> new IOException("the log at " + place + " begins after " + time(millis)));
         List<StatementSearch.Line> lines = StatementSearch.around(place, branch, millis);
         lines.forEach(line -> out.println(time(line.clockMillis()) + "  " + line.index() + "  " + line.text()));
         if (lines.isEmpty()) {
-            out.println("the backup has no write of the minute before " + time(millis)
-                    + ", nor of the one after it; what is new gets there after intervalSeconds");
+            out.println("the backup has no writes within a minute of " + time(millis)
+                    + "; new writes take up to intervalSeconds to reach it");
         } else {
             if (branches.size() > 1) {
-                out.println("This is of " + branch.id() + ". --branch names one of the others: "
+                out.println("These statements are from branch " + branch.id() + ". Use --branch for the others: "
                         + branches.stream()
                                 .map(Branch::id)
                                 .filter(id -> !id.equals(branch.id()))
                                 .collect(Collectors.joining(", ")));
             }
             out.println("restore " + (branches.size() > 1 ? "--branch " + branch.id() + " " : "")
-                    + "--index N gives the state after entry N; to leave a statement out, take the index before it");
+                    + "--index N restores the state after entry N; to exclude a statement, use the index before it");
         }
         return ExitCode.DONE;
     }
@@ -185,8 +185,8 @@ public final class BackupsCommand extends ArchiveCommand {
         }
         endLine();
         if (proven != null && branch.gaps().isEmpty()) {
-            out.println("good: " + branch.id()
-                    + ", all of it can be read, and a restore gives what the cluster had at index " + proven.index());
+            out.println("good: " + branch.id() + ", all files are readable, and a restore matches the cluster at index "
+                    + proven.index());
             return true;
         }
         out.println("NOT GOOD: " + branch.id());

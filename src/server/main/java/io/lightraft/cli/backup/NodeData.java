@@ -28,7 +28,7 @@ record NodeData(ClusterConfig cluster, NodeConfig node) {
     void requireNone() throws IOException {
         DriverConfig driver = cluster.driver();
         if (!driver.existing(node.index()).isEmpty()) {
-            throw new StartupException("node " + node.index() + " has data at " + driver.database(node.index())
+            throw new StartupException("node " + node.index() + " already has data at " + driver.database(node.index())
                     + "; move all of " + driver.pathPrefix() + "-" + node.index() + ".* away first");
         }
     }

@@ -73,11 +73,11 @@ public final class RestoreCommand extends ArchiveCommand {
         BackupOrigin here = BackupOrigin.here(clusterName(location), "");
         Path file = path(name).toAbsolutePath();
         if (Files.exists(file)) {
-            throw new StartupException(file + " is there already; name another file, or remove it first");
+            throw new StartupException(file + " already exists; choose another name, or remove it first");
         }
         Path directory = Directories.of(file);
         if (!Files.isDirectory(directory)) {
-            throw new StartupException("there is no folder " + directory);
+            throw new StartupException("no such directory: " + directory);
         }
         NativeLibrary.load(directory);
         Path unfinished = directory.resolve(file.getFileName() + ".restoring");
@@ -104,8 +104,8 @@ public final class RestoreCommand extends ArchiveCommand {
         if (time != null || !index.matches("[1-9]\\d{0,17}")) {
             throw new StartupException(
                     time != null
-                            ? "give --to or --index, not both"
-                            : "--index " + index + " is not an index of the log, a number from 1 on");
+                            ? "--to cannot be combined with --index"
+                            : "--index " + index + " is invalid: a log index is a positive number");
         }
         return Target.index(Long.parseLong(index));
     }
@@ -113,7 +113,7 @@ public final class RestoreCommand extends ArchiveCommand {
     private void printResult(RestoredState restored, String what) {
         endLine();
         restored.remarks().forEach(out::println);
-        out.println(what + " the state of index " + restored.index() + "; its newest write is of "
+        out.println(what + " the state of index " + restored.index() + "; its last write was at "
                 + Restore.time(restored.clockMillis()));
     }
 
@@ -133,13 +133,13 @@ public final class RestoreCommand extends ArchiveCommand {
             RestoredState restored =
                     data.make(file -> restore(target, place, BackupOrigin.here(cluster.name(), ""), file));
             printResult(restored, "node " + node.index() + " has");
-            out.println(
-                    "It is a cluster of its own now. If other nodes still serve the old one, don't start it, as both would"
-                            + " take writes: delete its data, restore to a FILE, and load that: load --replace FILE.");
-            out.println("If not, start it. Start every other node without data"
+            out.println("The node is now a single-node cluster. If nodes of the old cluster are still running, do not"
+                    + " start it, because both clusters would accept writes. Instead delete its data, restore to a"
+                    + " FILE, and run load --replace FILE.");
+            out.println("Otherwise start it. Then start every other node without data"
                     + (cluster.pattern() == null
                             ? ", and add it: POST /admin/members {\"nodeId\":N}."
-                            : ": it adds itself."));
+                            : "; it joins automatically."));
             return ExitCode.DONE;
         }
     }

@@ -38,30 +38,29 @@ final class TimeParser {
     static Instant parse(String text, Instant now, ZoneId here) {
         Matcher parts = FORMAT.matcher(text.strip());
         if (!parts.matches()) {
-            throw new StartupException(
-                    "\"" + text + "\" is not a time: write it as " + now.truncatedTo(ChronoUnit.SECONDS) + " (UTC)");
+            throw new StartupException("\"" + text + "\" is not a valid time; expected a format like "
+                    + now.truncatedTo(ChronoUnit.SECONDS) + " (UTC)");
         }
         try {
             LocalDate day = LocalDate.parse(parts.group(1));
             if (parts.group(2) == null) {
-                throw new StartupException(
-                        "\"" + text + "\" is a whole day: name the time, as in " + day + "T18:29:00Z");
+                throw new StartupException("\"" + text + "\" has no time of day; add one, as in " + day + "T18:29:00Z");
             }
             LocalDateTime time = day.atTime(LocalTime.parse(parts.group(2).replace(',', '.')));
             String zone = parts.group(3).toUpperCase(Locale.ROOT);
             if (zone.isEmpty()) {
                 throw new StartupException(
-                        "\"" + text + "\" has no zone: write " + time + "Z for UTC" + ofHere(time, here));
+                        "\"" + text + "\" has no time zone; use " + time + "Z for UTC" + ofHere(time, here));
             }
             return time.atZone(ZoneId.of(zone.contains("/") ? parts.group(3) : zone))
                     .toInstant();
         } catch (DateTimeException e) {
-            throw new StartupException("\"" + text + "\" is not a time: " + e.getMessage());
+            throw new StartupException("\"" + text + "\" is not a valid time: " + e.getMessage());
         }
     }
 
     private static String ofHere(LocalDateTime time, ZoneId here) {
         ZoneOffset offset = here.getRules().getOffset(time);
-        return offset.equals(ZoneOffset.UTC) ? "" : ", or " + time + offset + " for this machine's";
+        return offset.equals(ZoneOffset.UTC) ? "" : ", or " + time + offset + " for this machine's time zone";
     }
 }

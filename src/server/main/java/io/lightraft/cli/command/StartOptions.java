@@ -87,7 +87,7 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
         }
         if (!index.matches("\\d{1,9}") || Integer.parseInt(index) > last) {
             throw new StartupException(INDEX + "=" + index + ": " + known
-                    + (cluster.pattern() == null ? "" : ", as its count is " + (last + 1)));
+                    + (cluster.pattern() == null ? "" : ", because count is " + (last + 1)));
         }
         return List.of(cluster.nodes().get(Integer.parseInt(index)));
     }
@@ -101,7 +101,7 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
         List<NodeConfig> nodes = cluster.nodes();
         if (cluster.pattern() != null) {
             NodeConfig node = cluster.pattern().ofMachine(machine.name());
-            return node == null ? unnamed(cluster, machine, "None") : List.of(node);
+            return node == null ? unnamed(cluster, machine, "no node") : List.of(node);
         }
         long sockets =
                 nodes.stream().map(node -> node.rpc().toString()).distinct().count();
@@ -112,13 +112,15 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
         List<NodeConfig> named = nodes.stream()
                 .filter(node -> machine.isCalled(node.advertisedRpc().host()))
                 .toList();
-        return named.size() == 1 ? named : unnamed(cluster, machine, named.isEmpty() ? "None" : "More than one");
+        return named.size() == 1
+                ? named
+                : unnamed(cluster, machine, named.isEmpty() ? "no node" : "more than one node");
     }
 
     private static List<NodeConfig> unnamed(ClusterConfig cluster, ThisMachine machine, String found) {
-        throw new StartupException("which node of " + cluster.file() + " is this? " + found
-                + " is reached under the name of this machine (" + machine.name() + "). Say it by --" + INDEX
-                + "=N, or by the variable " + VARIABLE);
+        throw new StartupException("cannot tell which node of " + cluster.file() + " to start: " + found
+                + " has this machine's host name (" + machine.name() + "). Pass --" + INDEX
+                + "=N, or set the environment variable " + VARIABLE);
     }
 
     /**
@@ -136,7 +138,7 @@ public record StartOptions(Path config, @Nullable String index, List<String> spr
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new StartupException(CONFIG + "=" + text + " is not the name of a file" + FileErrors.remedy(text));
+            throw new StartupException(CONFIG + "=" + text + " is not a valid file name" + FileErrors.remedy(text));
         }
     }
 }

@@ -25,12 +25,12 @@ public record OfflineNode(ClusterConfig cluster, NodeConfig node) {
     static OfflineNode of(String command, StartOptions options) {
         ClusterConfig cluster = ConfigFile.load(options.config());
         if (options.index() == null) {
-            throw new StartupException(command + " needs --node.index=N, the node whose data is meant");
+            throw new StartupException(command + " needs --node.index=N to select the node");
         }
         OfflineNode chosen = new OfflineNode(
                 cluster, options.select(cluster, ThisMachine::find).get(0));
         if (!Files.exists(chosen.database()) || !Files.exists(chosen.log())) {
-            throw new StartupException("there is no data of node " + chosen.index() + " at " + chosen.database());
+            throw new StartupException("node " + chosen.index() + " has no data at " + chosen.database());
         }
         return chosen;
     }

@@ -46,7 +46,7 @@ public final class RecoverCommand extends OfflineCommand {
             if (Files.exists(quarantine)) {
                 throw new StartupException("node " + node.index() + " is in quarantine ("
                         + Files.readString(quarantine).strip()
-                        + "): its data differ from what a majority had. Recover another node; if none is left, remove "
+                        + "): its data differs from the majority's. Recover another node; if none is left, remove "
                         + quarantine + " first");
             }
             try (SqliteStateMachine state =
@@ -58,24 +58,24 @@ public final class RecoverCommand extends OfflineCommand {
                         state,
                         SqliteStateMachine::recoverCopy);
                 if (recovery.isDone(node.node().member())) {
-                    out.println("node " + node.index() + " is the only voter already. Start it; other nodes "
-                            + (addThemselves ? "add themselves." : "are added with POST /admin/members."));
+                    out.println("node " + node.index() + " is already the only voter. Start it; other nodes "
+                            + (addThemselves ? "join automatically." : "are added with POST /admin/members."));
                     return ExitCode.DONE;
                 }
                 QuorumRecovery.Plan plan = recovery.plan(node.node().member(), UUID.randomUUID());
                 if (plan.lastIndex() == 0) {
                     throw new StartupException("node " + node.index()
-                            + " holds no entry at all: there is nothing to recover. Pick a node that has data");
+                            + " has an empty log, so there is nothing to recover. Pick a node that has data");
                 }
                 printPlan(node, plan);
                 if (!confirmed) {
-                    out.println("Nothing was changed. To do it, give the same command with " + YES + ".");
+                    out.println("Nothing was changed. To recover, run the same command with " + YES + ".");
                     return ONLY_PRINTED;
                 }
                 recovery.carryOut(plan);
                 out.println("Done. Start node " + node.index() + "; then empty the data of every other node, "
                         + (addThemselves
-                                ? "and start it: it adds itself."
+                                ? "and start it; it joins automatically."
                                 : "start it and add it: POST /admin/members {\"nodeId\":N}."));
                 return ExitCode.DONE;
             }
@@ -91,13 +91,13 @@ public final class RecoverCommand extends OfflineCommand {
         out.println("  members now:             " + members(plan.before().confState()));
         out.println("  members afterwards:      node " + index + " alone, from index "
                 + plan.after().index() + ", term " + plan.after().term() + " on");
-        out.println("All entries of its log are kept. Of the last " + (plan.lastIndex() - plan.committed())
-                + " it does not know whether they were committed; they are from now on.");
-        out.println("What may be lost: every write that the other nodes acknowledged and this one never had. If several"
-                + " nodes are left, give this command for each, and recover the one whose last entry has the highest"
-                + " term, and of those the highest index.");
-        out.println("Do this only when a majority of the members never comes back: started with their old data, they"
-                + " would go on as the old cluster, beside this one.");
+        out.println("All log entries are kept. The last " + (plan.lastIndex() - plan.committed())
+                + " are not known to be committed; recovery commits them.");
+        out.println("What may be lost: writes that the other nodes acknowledged but this node never received. If"
+                + " several nodes are left, run this command for each, and recover the one whose last entry has the"
+                + " highest term, then the highest index.");
+        out.println("Do this only if a majority of the members is permanently lost. If they restarted with their old"
+                + " data, they would form a second cluster.");
     }
 
     private static String members(ConfState members) {

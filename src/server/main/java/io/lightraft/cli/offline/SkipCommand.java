@@ -35,12 +35,12 @@ public final class SkipCommand extends OfflineCommand {
         try (DurableLog log = node.openLog()) {
             if (index > log.lastIndex()) {
                 out.println("the log of node " + node.index() + " ends at index " + log.lastIndex() + "; entry " + index
-                        + " is still to come from the other nodes");
+                        + " has not arrived from the other nodes yet");
             }
             SqliteStateMachine.skip(node.database(), node.cluster().initialLimits(), index);
         }
         out.println("node " + node.index() + " will apply entry " + index
-                + " as one that does nothing. Give every other node the same command, then start them.");
+                + " as a no-op. Run the same command for every other node, then start them.");
         return ExitCode.DONE;
     }
 }

@@ -11,7 +11,8 @@ import picocli.CommandLine.Command;
         name = "backup",
         description = {
             "Save the database of a running cluster to a file.",
-            "FILE gets SQL text if its name ends in .sql, and is compressed if it ends in .gz. An existing file is replaced only when the new one is complete."
+            "FILE gets SQL text if its name ends in .sql, and is compressed if it ends in .gz. An existing file is"
+                    + " replaced only when the new one is complete."
         })
 public final class BackupCommand extends RemoteCommand {
 

@@ -79,7 +79,7 @@ class RecoverCrashTests {
             assertThat(killed).as("step %s", step).contains("killed by SIGKILL");
             // Do what a node does first at its start, and run the same command again.
             String told = told();
-            String outcome = told.contains("only voter already") ? "new" : "old";
+            String outcome = told.contains("only voter") ? "new" : "old";
             outcomes.add(outcome);
             try (DurableLog log = node().openLog();
                     SqliteStateMachine state = state()) {
@@ -133,7 +133,7 @@ class RecoverCrashTests {
     /** Returns the important steps after the snapshot is complete, or all of them with -Dcrash.steps=all. */
     private List<Step> stepsOfARecovery() throws Exception {
         String trace = run();
-        assertThat(told()).contains("only voter already");
+        assertThat(told()).contains("only voter");
         String worker = trace.lines()
                 .filter(line -> line.contains("recovered.part"))
                 .findFirst()

@@ -83,7 +83,7 @@ class ArchiveCommandsTests {
     void aPieceThatWasDeletedIsMissedInTheList() throws IOException {
         Files.delete(backup.resolve(branch.pieces().get(5).path()));
 
-        assertThat(run("backups", backup).text()).contains("index 2 to 6", "missing in the log: entry 7");
+        assertThat(run("backups", backup).text()).contains("index 2 to 6", "missing from the log: entry 7");
         assertThat(run("restore", backup, restored).text())
                 .contains("entry 7 of the log", "--index 6 restores the state");
         assertThat(run("restore", backup, "--index", 6, restored).exitCode()).isZero();

@@ -39,13 +39,13 @@ class TimeParserTests {
     @CsvSource(
             delimiter = '|',
             value = {
-                "2026-12-22 18:29:00 | has no zone: write 2026-12-22T18:29Z for UTC, or 2026-12-22T18:29+01:00 for",
-                "2026-12-22 | is a whole day: name the time, as in 2026-12-22T18:29:00Z",
-                "yesterday | is not a time: write it as 2026-12-23T08:00:00Z (UTC)",
-                "18:29 | is not a time: write it as 2026-12-23T08:00:00Z (UTC)",
-                "2026-02-30T18:29:00Z | is not a time: ",
-                "2026-12-22T25:00:00Z | is not a time: ",
-                "2026-12-22T18:29:00 PST | is not a time: ",
+                "2026-12-22 18:29:00 | has no time zone; use 2026-12-22T18:29Z for UTC, or 2026-12-22T18:29+01:00 for",
+                "2026-12-22 | has no time of day; add one, as in 2026-12-22T18:29:00Z",
+                "yesterday | is not a valid time; expected a format like 2026-12-23T08:00:00Z (UTC)",
+                "18:29 | is not a valid time; expected a format like 2026-12-23T08:00:00Z (UTC)",
+                "2026-02-30T18:29:00Z | is not a valid time",
+                "2026-12-22T25:00:00Z | is not a valid time",
+                "2026-12-22T18:29:00 PST | is not a valid time",
             })
     void whereItIsNotClearTheAnswerSaysWhatToType(String text, String advice) {
         assertThatThrownBy(() -> parse(text))

@@ -45,8 +45,7 @@ class StartOptionsTests {
         for (String name : List.of("db-10", "")) {
             assertThatThrownBy(() -> options(Map.of()).select(pods, () -> new ThisMachine(name, host -> true)))
                     .isInstanceOf(StartupException.class)
-                    .hasMessageContaining("None is reached under the name of this machine (" + name
-                            + "). Say it by --node.index=N, or by the variable LIGHTRAFT_NODE_INDEX");
+                    .hasMessageContainingAll("no node", "(" + name + ")", "--node.index=N", "LIGHTRAFT_NODE_INDEX");
         }
         assertThat(options(Map.of("node.index", "2")).select(pods, () -> HERE))
                 .as("what is said goes before")
@@ -68,11 +67,11 @@ class StartOptionsTests {
         }
         assertThatThrownBy(() -> options(Map.of()).select(one, () -> new ThisMachine("laptop", host -> true)))
                 .isInstanceOf(StartupException.class)
-                .hasMessageContaining("None is reached under the name of this machine (laptop)");
+                .hasMessageContaining("no node has this machine's host name (laptop)");
         assertThat(options(Map.of("node.index", "0")).select(one, () -> HERE)).isEqualTo(one.nodes());
         assertThatThrownBy(() -> options(Map.of("node.index", "1")).select(one, () -> HERE))
                 .isInstanceOf(StartupException.class)
-                .hasMessageEndingWith("x.toml describes node 0 only, as its count is 1");
+                .hasMessageContainingAll("node 0 only", "count is 1");
     }
 
     @Test

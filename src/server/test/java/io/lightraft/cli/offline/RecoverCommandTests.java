@@ -74,7 +74,7 @@ class RecoverCommandTests {
         assertThat(said)
                 .contains("term 6, index 50", "committed:      up to index 40", "database: up to index 1")
                 .contains("voters 0, 1, 2", "node 1 alone, from index 51, term 1000007 on", "What may be lost")
-                .contains("Of the last 10 it does not know");
+                .contains("last 10 are not known to be committed");
         try (DurableLog log = log();
                 SqliteStateMachine state = state()) {
             assertThat(log.initialHardState()).isEqualTo(new HardState(7, 2, 40));
@@ -104,7 +104,7 @@ class RecoverCommandTests {
         // A kill after the last step would leave this file. Unless it is removed, the node can never vote.
         Files.writeString(cluster.driver().snapshots(1).resolve("admission"), "1 99\n");
         assertThat(recover("--node.index=1", "--yes")).isZero();
-        assertThat(said).contains("the only voter already");
+        assertThat(said).contains("the only voter");
         assertThat(cluster.driver().snapshots(1)).isEmptyDirectory();
     }
 
@@ -120,9 +120,9 @@ class RecoverCommandTests {
 
                 """));
         assertThat(recover("--node.index=1", "--yes")).as(said).isZero();
-        assertThat(said).contains("and start it: it adds itself").doesNotContain("/admin/members");
+        assertThat(said).contains("joins automatically").doesNotContain("/admin/members");
         assertThat(recover("--node.index=1", "--yes")).as(said).isZero();
-        assertThat(said).contains("other nodes add themselves").doesNotContain("/admin/members");
+        assertThat(said).contains("join automatically").doesNotContain("/admin/members");
     }
 
     /** An administrator runs the command as root, while the node runs as its own user. */
@@ -146,7 +146,7 @@ class RecoverCommandTests {
         assertThat(recover("--node.index=7", "--yes")).isEqualTo(1);
         assertThat(said).contains("describes nodes 0 to 2");
         assertThat(recover("--node.index=0", "--yes")).isEqualTo(1);
-        assertThat(said).contains("there is no data of node 0");
+        assertThat(said).contains("node 0 has no data");
         assertThat(recover("--node.index=1", "--now")).isEqualTo(1);
         assertThat(said).contains("unknown argument --now");
 
@@ -182,7 +182,7 @@ class RecoverCommandTests {
     void aNodeThatHoldsNothingIsNotWorthRecovering() throws Exception {
         Files.delete(onlySegment());
         assertThat(recover("--node.index=1", "--yes")).isEqualTo(1);
-        assertThat(said).contains("node 1 holds no entry at all");
+        assertThat(said).contains("node 1 has an empty log");
     }
 
     private Path onlySegment() throws IOException {

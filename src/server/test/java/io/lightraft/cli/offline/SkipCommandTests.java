@@ -77,7 +77,7 @@ class SkipCommandTests {
     void anEntryThatStopsEveryNodeIsSkippedByAnOperatorsWord() throws Exception {
         start();
         execute("CREATE TABLE t(a)", "INSERT INTO t VALUES(1)");
-        assertThat(skip(1, 1)).contains("nothing was recorded", "in use");
+        assertThat(skip(1, 1)).contains("skip failed", "in use");
         stop();
         long index = plant();
 
@@ -141,7 +141,7 @@ class SkipCommandTests {
         assertThat(said("skip", "--node.index=0")).contains("--index=N");
         assertThat(said("skip", "--index=x", "--node.index=0")).contains("--index=N");
         assertThat(said("skip", "--index=5")).contains("--node.index=N");
-        assertThat(said("skip", "--index=5", "--node.index=1")).contains("there is no data of node 1");
+        assertThat(said("skip", "--index=5", "--node.index=1")).contains("node 1 has no data");
     }
 
     private String skip(long index, int node) throws IOException {

@@ -136,9 +136,9 @@ class RemoteCommandsTests extends HttpApiTestBase {
 
     @ParameterizedTest
     @CsvSource({
-        "expired, its certificate has run out. Replace it there; no restart is needed",
+        "expired, its certificate has expired",
         "early, its certificate is not valid yet. Compare the clocks of both machines",
-        "other, its certificate comes from an authority that is not known here. Check the CA certificate"
+        "other, its certificate is from an unknown certificate authority. Check the CA certificate"
     })
     void whyACertificateIsRefusedIsTold(String fault, String reason) throws Exception {
         Instant now = Instant.now();
