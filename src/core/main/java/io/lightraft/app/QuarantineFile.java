@@ -1,11 +1,6 @@
 package io.lightraft.app;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
+import io.lightraft.common.Disks;
 import io.lightraft.node.health.Quarantine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,14 +32,7 @@ final class QuarantineFile {
             if (reason == null) {
                 Files.deleteIfExists(file);
             } else {
-                Path unfinished = Files.writeString(
-                        file.resolveSibling(file.getFileName() + ".part"),
-                        reason + "\n",
-                        CREATE,
-                        TRUNCATE_EXISTING,
-                        WRITE,
-                        SYNC);
-                Files.move(unfinished, file, ATOMIC_MOVE);
+                Disks.publish(Files.writeString(Path.of(file + ".part"), reason + "\n"), file);
             }
         } catch (IOException e) {
             log.error("can't write {}: {}", file, e.toString());

@@ -1,5 +1,6 @@
 package io.lightraft.backup.dump;
 
+import io.lightraft.common.Disks;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.NativeLibrary;
@@ -7,11 +8,8 @@ import io.lightraft.sql.connection.SqliteConnections;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.UUID;
 import org.sqlite.SQLiteConfig;
@@ -93,10 +91,8 @@ public final class BackupFile {
     }
 
     private static void move(Path unfinished, Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
+        Disks.sync(unfinished);
         DatabaseCopies.deleteJournals(file); // SQLite would apply them to the new file
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Disks.rename(unfinished, file);
     }
 }

@@ -1,5 +1,6 @@
 package io.lightraft.backup.dump;
 
+import io.lightraft.common.Disks;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.NativeLibrary;
@@ -82,7 +83,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
         }
         Path usual = Path.of(System.getProperty("java.io.tmpdir"));
         for (Path place : List.of(usual, file.getParent())) {
-            if (Files.isWritable(place) && Files.getFileStore(place).getUsableSpace() > bytes) {
+            if (Files.isWritable(place) && Disks.freeBytes(place) > bytes) {
                 return place;
             }
         }

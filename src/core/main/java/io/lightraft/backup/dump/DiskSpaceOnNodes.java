@@ -1,5 +1,6 @@
 package io.lightraft.backup.dump;
 
+import io.lightraft.common.Disks;
 import io.lightraft.common.NodeId;
 import io.lightraft.sql.connection.Directories;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public final class DiskSpaceOnNodes {
         Path directory = Directories.of(file);
         List<Disk> disks = members.get();
         long bytes = Files.size(file);
-        long room = Files.getFileStore(directory).getUsableSpace() - MIN_FREE_DISK_BYTES;
+        long room = Disks.freeBytes(directory) - MIN_FREE_DISK_BYTES;
         if (room > 2 * bytes && disks.stream().noneMatch(disk -> disk.lacks(3 * bytes))) {
             return List.of(); // fits even if it doesn't compress at all
         }

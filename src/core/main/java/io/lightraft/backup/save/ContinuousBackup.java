@@ -6,6 +6,7 @@ import io.lightraft.backup.save.BackupStatus.SavedCopy;
 import io.lightraft.backup.save.LogSaver.Progress;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.Disks;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.Replica;
@@ -17,7 +18,6 @@ import io.lightraft.raft.log.LogStorage.CompactedException;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.table.InternalTables;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -222,7 +222,7 @@ public final class ContinuousBackup implements AutoCloseable {
     /** Keeps the entries in the log that aren't saved yet, unless they would fill the disk. */
     private void keepLog() {
         try {
-            boolean hasRoom = Files.getFileStore(disk).getUsableSpace() > MIN_FREE_BYTES;
+            boolean hasRoom = Disks.freeBytes(disk) > MIN_FREE_BYTES;
             replica.maintenance().keepUnsaved(hasRoom ? keptIndex : Long.MAX_VALUE);
         } catch (IOException e) {
             logger.debug("can't determine the free disk space of {}: {}", disk, e.getMessage());

@@ -3,6 +3,7 @@ package io.lightraft.backup.store;
 import io.lightraft.backup.store.api.BodyStream;
 import io.lightraft.backup.store.api.FileNames;
 import io.lightraft.backup.store.api.Place;
+import io.lightraft.common.Disks;
 import java.io.BufferedOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
@@ -169,7 +169,7 @@ final class Folder implements Place {
     private void publish(Path unfinished, Path file) throws IOException {
         try {
             guard.createDirectories(file.getParent());
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Disks.rename(unfinished, file);
             guard.sync(file.getParent());
         } catch (IOException e) {
             throw guard.explain("written", e);

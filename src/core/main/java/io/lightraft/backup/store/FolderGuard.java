@@ -1,9 +1,9 @@
 package io.lightraft.backup.store;
 
 import io.lightraft.backup.store.api.PlaceException;
+import io.lightraft.common.Disks;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -125,8 +124,8 @@ final class FolderGuard {
     }
 
     private static @Nullable String failureOfSync(Path path) {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            Disks.sync(path);
             return null;
         } catch (IOException e) {
             return Objects.requireNonNullElse(e.getMessage(), e.toString());

@@ -1,10 +1,10 @@
 package io.lightraft.node.health;
 
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.Disks;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.RepeatedTask;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class DiskSpaceMonitor implements AutoCloseable {
         Path fullest = directories.get(0);
         for (Path directory : directories) {
             try {
-                long usable = Files.getFileStore(directory).getUsableSpace();
+                long usable = Disks.freeBytes(directory);
                 fullest = usable < free ? directory : fullest;
                 free = Math.min(free, usable);
             } catch (NoSuchFileException e) {

@@ -1,5 +1,6 @@
 package io.lightraft.node.snapshot;
 
+import io.lightraft.common.Disks;
 import io.lightraft.raft.api.SnapshotMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,7 +10,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
@@ -107,9 +107,7 @@ public final class SnapshotFiles implements SnapshotStore {
 
     @Override
     public void complete(Path unfinished, Path file) throws IOException {
-        sync(unfinished, StandardOpenOption.WRITE);
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        sync(directory, StandardOpenOption.READ);
+        Disks.publish(unfinished, file);
     }
 
     /** Renames a file that is no longer needed. If it is left behind, the next start deletes it. */
@@ -201,7 +199,7 @@ public final class SnapshotFiles implements SnapshotStore {
     @Override
     public void deleteMarker() throws IOException {
         Files.delete(directory.resolve(MARKER));
-        sync(directory, StandardOpenOption.READ);
+        Disks.sync(directory);
     }
 
     /** Deletes received snapshots that were never installed, as the log was ahead of them when they arrived. */
@@ -224,11 +222,5 @@ public final class SnapshotFiles implements SnapshotStore {
     @Override
     public boolean isInstalled(long index) {
         return index <= installedIndex;
-    }
-
-    private static void sync(Path path, StandardOpenOption mode) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, mode)) {
-            channel.force(true);
-        }
     }
 }

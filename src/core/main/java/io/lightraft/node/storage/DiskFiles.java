@@ -1,5 +1,6 @@
 package io.lightraft.node.storage;
 
+import io.lightraft.common.Disks;
 import io.lightraft.node.storage.segment.LogFiles;
 import io.lightraft.node.storage.segment.StorageException;
 import java.io.EOFException;
@@ -9,7 +10,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -69,14 +69,8 @@ final class DiskFiles implements LogFiles {
             Files.createDirectories(path);
             Path parent = path.getParent();
             if (parent != null) {
-                sync(parent);
+                Disks.sync(parent);
             }
-        }
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 
@@ -109,7 +103,7 @@ final class DiskFiles implements LogFiles {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+        Disks.rename(directory.resolve(from), directory.resolve(to));
     }
 
     @Override
@@ -119,7 +113,7 @@ final class DiskFiles implements LogFiles {
 
     @Override
     public void syncDirectory() throws IOException {
-        sync(directory);
+        Disks.sync(directory);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lightraft.node.transport;
 
+import io.lightraft.common.Disks;
 import io.lightraft.node.transport.peer.Lineage;
 import io.lightraft.node.transport.peer.PeerRefusedException;
 import io.lightraft.node.transport.snapshot.SnapshotHead;
@@ -14,6 +15,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -134,9 +136,8 @@ public final class RaftSnapshotServlet extends HttpServlet {
     }
 
     private static void checkDiskSpace(Path staged, long bytes) throws IOException, PeerRefusedException {
-        Path directory = staged.toAbsolutePath().getParent();
-        long room = Files.getFileStore(directory).getUsableSpace() - MIN_FREE_DISK_BYTES;
-        if (bytes > room) {
+        Path directory = Objects.requireNonNull(staged.toAbsolutePath().getParent());
+        if (!Disks.hasSpace(directory, bytes, MIN_FREE_DISK_BYTES)) {
             throw new PeerRefusedException(
                     507,
                     "not enough disk space in " + directory + " for a snapshot of " + (bytes >> 20)

@@ -104,7 +104,7 @@ public final class NodeReporter {
                 rate == null ? null : rate.perSecond(),
                 rate == null ? null : rate.slowestMillis(),
                 disk.getTotalSpace(),
-                disk.getUsableSpace(),
+                Directories.freeBytes(database),
                 database.toFile().length() + new File(database + "-wal").length(),
                 logBytes.getAsLong(),
                 known.certificateDaysLeft(),

@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.common.Disks;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -10,11 +11,8 @@ import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
@@ -64,8 +62,7 @@ public final class DatabaseCopies {
      * @throws IOException if it doesn't
      */
     public static void checkDiskSpace(long bytes, Path directory) throws IOException {
-        long room = Files.getFileStore(directory).getUsableSpace() - MIN_FREE_DISK_BYTES;
-        if (bytes > room) {
+        if (!Disks.hasSpace(directory, bytes, MIN_FREE_DISK_BYTES)) {
             throw new IOException(
                     "a copy of " + (bytes >> 20) + " MiB has no room in " + directory + ": make room there");
         }
@@ -240,21 +237,14 @@ public final class DatabaseCopies {
         return List.of(Path.of(file + "-journal"), Path.of(file + "-wal"), Path.of(file + "-shm"));
     }
 
-    /** Syncs a finished file, and durably renames it to its final name. */
-    public static void place(Path finished, Path file) throws IOException {
-        sync(finished);
-        Files.move(finished, file, StandardCopyOption.ATOMIC_MOVE);
-        sync(Directories.of(file));
-    }
-
     /**
      * Replaces a file, even if others still have it open. The old file may be incomplete without its write-ahead log,
      * and the new one would be damaged by it. So the first rename decides, and the next start finishes the job after a
      * crash.
      */
     static void replace(Path file, Path replacement) throws IOException {
-        Files.move(replacement, pending(file), StandardCopyOption.ATOMIC_MOVE);
-        sync(Directories.of(file));
+        Disks.rename(replacement, pending(file));
+        Disks.sync(Directories.of(file));
         finishReplacement(file);
     }
 
@@ -264,19 +254,12 @@ public final class DatabaseCopies {
             return;
         }
         deleteJournals(file);
-        sync(Directories.of(file));
-        Files.move(pending(file), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        sync(Directories.of(file));
+        Disks.sync(Directories.of(file));
+        Disks.rename(pending(file), file);
+        Disks.sync(Directories.of(file));
     }
 
     private static Path pending(Path file) {
         return Path.of(file + ".next");
-    }
-
-    /** Syncs a file, or the entries of a directory, to disk. */
-    static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.common.Disks;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Sha256;
@@ -156,7 +157,7 @@ public final class LoadedDatabase {
             }
             throw e;
         }
-        DatabaseCopies.sync(file);
+        Disks.sync(file);
         return null;
     }
 

@@ -1,5 +1,6 @@
 package io.lightraft.sql.connection;
 
+import io.lightraft.common.Disks;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -15,6 +16,6 @@ public final class Directories {
 
     /** Returns how many bytes this process can still use on the file's disk, or 0 if that is unknown. */
     public static long freeBytes(Path file) {
-        return of(file).toFile().getUsableSpace();
+        return Disks.freeBytesOrZero(of(file));
     }
 }

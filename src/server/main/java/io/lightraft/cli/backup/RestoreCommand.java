@@ -14,6 +14,7 @@ import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceSettings;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.StartOptions;
+import io.lightraft.common.Disks;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.NativeLibrary;
@@ -85,7 +86,7 @@ public final class RestoreCommand extends ArchiveCommand {
         try (Place place = Places.open(from)) {
             RestoredState restored = restore(target, place, here, unfinished);
             DatabaseCopies.removeInternalTables(unfinished);
-            DatabaseCopies.place(unfinished, file);
+            Disks.publish(unfinished, file);
             printResult(restored, name + " has");
             return ExitCode.DONE;
         } finally {

@@ -233,9 +233,7 @@ class LightraftProcessTests {
     void aDataDirectoryThatIsNotWritableIsOneLine() throws Exception {
         Files.writeString(directory.resolve("data"), "a file where the directory should be");
 
-        assertRefused(
-                start(List.of()),
-                "the data directory data is not writable: data is not a directory");
+        assertRefused(start(List.of()), "the data directory data is not writable: data is not a directory");
     }
 
     @Test

@@ -1,0 +1,51 @@
+package io.lightraft.common;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+
+/** Makes files durable, and checks free disk space. */
+public final class Disks {
+
+    private Disks() {}
+
+    /** Syncs a file, or the entries of a directory, to disk. */
+    public static void sync(Path path) throws IOException {
+        // Some systems sync a file only if it is open for writing; a directory can't be opened that way.
+        StandardOpenOption mode = Files.isRegularFile(path) ? StandardOpenOption.WRITE : StandardOpenOption.READ;
+        try (FileChannel channel = FileChannel.open(path, mode)) {
+            channel.force(true);
+        }
+    }
+
+    /** Renames a file atomically, replacing the target. This is durable only after the directory is synced. */
+    public static void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Gives a finished file its final name. After a crash, that name has either the old or the whole new content. */
+    public static void publish(Path finished, Path file) throws IOException {
+        sync(finished);
+        rename(finished, file);
+        sync(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    }
+
+    /** Returns how many bytes this process can still use on the disk of an existing file or directory. */
+    public static long freeBytes(Path path) throws IOException {
+        return Files.getFileStore(path).getUsableSpace();
+    }
+
+    /** Like {@link #freeBytes}, but cheaper, and 0 if the answer is unknown. */
+    public static long freeBytesOrZero(Path path) {
+        return path.toFile().getUsableSpace();
+    }
+
+    /** Returns whether a directory has space for a file, and the reserve on top. */
+    public static boolean hasSpace(Path directory, long bytes, long reserveBytes) throws IOException {
+        return bytes <= freeBytes(directory) - reserveBytes;
+    }
+}
