@@ -116,6 +116,17 @@ class RunawayWriteTests {
     }
 
     @Test
+    void slowStepsOfAConcurrentTransactionTimeOutWithoutAnElection() throws IOException {
+        int id = cluster.awaitLeader();
+        try (NcClient client = cluster.nc((id + 1) % 3)) {
+            client.ask("BEGIN CONCURRENT");
+            assertThat(client.ask(FEW_SLOW_STEPS + " WHERE 2")).contains("workMs");
+        }
+        assertThat(cluster.awaitLeader()).isEqualTo(id);
+        assertNothingIsLeftAndWritesWork();
+    }
+
+    @Test
     void aLeaderThatIsStuckInOneCallHandsOverAndIsTheOnlyOneAffected() throws IOException {
         assertThat(leader.execute("500ms", "INSERT INTO t SELECT json_patch('{}', body) FROM patch")
                         .text())

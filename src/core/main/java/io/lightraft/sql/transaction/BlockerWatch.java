@@ -14,18 +14,22 @@ final class BlockerWatch {
     /** Longer than any work without the write lock may take, and than an interrupted statement needs to end. */
     static final Duration MAX_TIME = Duration.ofSeconds(3);
 
+    private static final long MAX_SHARED_MILLIS = 1_000;
+
     private static final WriteBlocker STUCK = new WriteBlocker(
             "a statement of a transaction can't be interrupted, and holds this node's database until it ends. This node"
                     + " hands over its leadership; restart it if you don't want to wait",
             true);
 
     private final WriteGate gate;
+    private final SharedWriter shared;
     private final long intervalMillis;
     private long turn = -1;
     private long heldMillis;
 
-    BlockerWatch(WriteGate gate, long intervalMillis) {
+    BlockerWatch(WriteGate gate, SharedWriter shared, long intervalMillis) {
         this.gate = gate;
+        this.shared = shared;
         this.intervalMillis = intervalMillis;
     }
 
@@ -42,6 +46,9 @@ final class BlockerWatch {
         long now = gate.transactionTurn();
         heldMillis = now >= 0 && now == turn ? heldMillis + intervalMillis : 0;
         turn = now;
+        if (heldMillis > MAX_SHARED_MILLIS) {
+            shared.interrupt();
+        }
         gate.setBlocker(heldMillis > MAX_TIME.toMillis() ? STUCK : null);
     }
 

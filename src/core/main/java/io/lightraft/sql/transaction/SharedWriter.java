@@ -61,6 +61,9 @@ final class SharedWriter implements AutoCloseable {
     private @Nullable TransactionConnection connection;
     private @Nullable Transcript resumed;
 
+    /** The connection while it runs new statements. Guarded by this. */
+    private @Nullable TransactionConnection working;
+
     SharedWriter(TransactionConnections connections, WriteGate gate, String name) {
         this.connections = connections;
         this.gate = gate;
@@ -167,13 +170,37 @@ final class SharedWriter implements AutoCloseable {
                 }
                 resumed = transcript;
             }
-            work.run(shared, transcript);
+            runInterruptibly(work, shared, transcript);
             isOpen = true;
             return true;
         } finally {
             if (!isOpen) {
                 park();
             }
+        }
+    }
+
+    private void runInterruptibly(Work work, TransactionConnection shared, Transcript transcript)
+            throws SQLException, TransactionLost {
+        setWorking(shared);
+        try {
+            work.run(shared, transcript);
+        } finally {
+            setWorking(null);
+        }
+    }
+
+    private synchronized void setWorking(@Nullable TransactionConnection shared) {
+        working = shared;
+    }
+
+    /**
+     * Interrupts the running statement, which then takes the write lock. Its own limit is checked only every thousand
+     * steps, and those may take seconds.
+     */
+    synchronized void interrupt() {
+        if (working != null) {
+            working.interrupt();
         }
     }
 

@@ -115,7 +115,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         this.replicator = replicator;
         this.machine = machine;
         this.limits = limits;
-        blockers = new BlockerWatch(machine.writeGate(), POLL_MILLIS);
+
         machine.addUser(this);
         clock = new ScheduledThreadPoolExecutor(1, task -> thread(task, "transactions-"));
         appenders = Executors.newCachedThreadPool(task -> thread(task, "long-commit-"));
@@ -126,6 +126,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 connections,
                 machine.writeGate(),
                 "shared-writer-" + machine.file().getFileName());
+        blockers = new BlockerWatch(machine.writeGate(), writer, POLL_MILLIS);
         Supplier<GroupCheck> checks =
                 () -> new GroupCheck(connections, reservations, stats, !machine.allowsGroupCommit());
         services = new LeaderServices(
