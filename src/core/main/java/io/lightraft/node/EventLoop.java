@@ -129,7 +129,7 @@ final class EventLoop implements Runnable {
         long nextTick = System.nanoTime() + tickNanos;
         try {
             while (!stopping) {
-                drainQueue(events, driven.hasReady() ? 0 : nextTick - System.nanoTime());
+                drainQueue(events, driven.raft.hasReady() ? 0 : nextTick - System.nanoTime());
                 long now = System.nanoTime();
                 driven.now(TimeUnit.NANOSECONDS.toMillis(now));
                 runAll(events);

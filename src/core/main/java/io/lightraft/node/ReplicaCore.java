@@ -326,10 +326,6 @@ public final class ReplicaCore<R> {
         }
     }
 
-    boolean hasReady() {
-        return raft.hasReady();
-    }
-
     /** Sets the current time for the events that follow. */
     public void now(long millis) {
         long wallMillis = wallClockMillis.getAsLong();
