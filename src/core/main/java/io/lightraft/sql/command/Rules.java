@@ -50,6 +50,11 @@ public record Rules(int version) {
         return areAtLeast(5);
     }
 
+    /** Whether writes have the functions {@code unicode_lower} and {@code unicode_upper}. */
+    public boolean haveUnicodeCase() {
+        return areAtLeast(5);
+    }
+
     /** Whether very large rowids are refused in SQLite's own tables, to which it adds rows that nobody can watch. */
     public boolean limitSystemRowids() {
         return areAtLeast(5);

@@ -2,6 +2,7 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.function.CaseFunctions;
 import io.lightraft.sql.function.NodeFunctions;
 import io.lightraft.sql.function.VectorFunctions;
 import java.nio.file.Path;
@@ -90,7 +91,7 @@ public final class SqliteConnections {
 
     /** Opens the file read-only. Unlike a reader, this connection may write to another file. */
     public static SQLiteConnection openReadOnly(Path file) throws SQLException {
-        return withVectors(readOnly(file));
+        return withOwnFunctions(readOnly(file));
     }
 
     private static SQLiteConnection readOnly(Path file) throws SQLException {
@@ -104,13 +105,14 @@ public final class SqliteConnections {
         SQLiteConfig config = new SQLiteConfig();
         config.setReadOnly(true);
         config.setOpenMode(SQLiteOpenMode.OPEN_URI);
-        return withVectors(open(copy.toAbsolutePath().toUri() + "?immutable=1", config));
+        return withOwnFunctions(open(copy.toAbsolutePath().toUri() + "?immutable=1", config));
     }
 
-    /** Defines the vector functions, which a schema may need, for example in an index. */
-    private static SQLiteConnection withVectors(SQLiteConnection connection) throws SQLException {
+    /** Defines the functions that SQLite lacks, which a schema may need, for example in an index. */
+    private static SQLiteConnection withOwnFunctions(SQLiteConnection connection) throws SQLException {
         try {
             VectorFunctions.define(connection);
+            CaseFunctions.define(connection);
             return connection;
         } catch (SQLException e) {
             connection.close();

@@ -32,6 +32,9 @@ public final class DeterministicFunctions implements AutoCloseable {
         } else {
             PreviousSqliteFunctions.define(writer, builtIn);
         }
+        if (rules.haveUnicodeCase()) {
+            CaseFunctions.define(writer);
+        }
         OverridingFunction.define(writer, "random", 0, 0, arguments -> random.nextLong());
         OverridingFunction.define(writer, "randomblob", 1, 0, this::randomBlob);
         OverridingFunction.define(

@@ -66,6 +66,7 @@ public final class NodeFunctions {
         replace(reader);
         TextFunctions.define(reader);
         VectorFunctions.define(reader);
+        CaseFunctions.define(reader);
     }
 
     /**
