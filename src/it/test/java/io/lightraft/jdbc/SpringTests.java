@@ -97,6 +97,14 @@ class SpringTests {
     }
 
     @Test
+    void aUrlThatAnotherOverridesSetsNoDriver() {
+        Map<String, Object> application =
+                Map.of("spring.datasource.url", "jdbc:h2:mem:", "spring.dataSource.url", "jdbc:lightraft://db1/");
+
+        assertThat(property("spring.dataSource.driver-class-name", application)).isNull();
+    }
+
+    @Test
     void applicationsWithAnotherDatabaseAreLeftAlone() {
         assertThat(driver("jdbc:postgresql://db1/shop")).isNull();
         assertThat(driver("${missing}")).isNull();

@@ -39,12 +39,14 @@ final class Defaults {
      * Returns the prefixes of all properties that may hold a JDBC URL. An application can have several data sources.
      */
     private static Set<String> dataSources(ConfigurableEnvironment environment) {
-        Set<String> prefixes = new HashSet<>(Set.of(MAIN));
+        Set<String> prefixes = new HashSet<>(Set.of(MAIN, "spring.flyway", "spring.liquibase"));
         for (PropertySource<?> source : environment.getPropertySources()) {
             if (source instanceof EnumerablePropertySource<?> known) {
                 for (String name : known.getPropertyNames()) {
                     if (name.endsWith(URL)) {
-                        prefixes.add(name.substring(0, name.length() - URL.length()));
+                        String prefix = name.substring(0, name.length() - URL.length());
+                        // Another spelling, such as spring.dataSource, would miss a URL that overrides it.
+                        prefixes.add(prefix.replace("-", "").equalsIgnoreCase(MAIN) ? MAIN : prefix);
                     }
                 }
             }
