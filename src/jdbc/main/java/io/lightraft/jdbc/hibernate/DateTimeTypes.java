@@ -9,6 +9,7 @@ import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.Map;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.boot.registry.classloading.spi.ClassLoaderService;
 import org.hibernate.cfg.MappingSettings;
@@ -40,9 +41,9 @@ final class DateTimeTypes {
     private DateTimeTypes() {}
 
     static void contribute(TypeContributions contributions, ServiceRegistry services, ConnectionTraits traits) {
-        Object setting = services.requireService(ConfigurationService.class)
-                .getSettings()
-                .get(DIRECT);
+        Map<String, Object> settings =
+                services.requireService(ConfigurationService.class).getSettings();
+        Object setting = settings.get(DIRECT);
         if (setting == null ? mayHaveConvertedValues(services, traits) : !Boolean.parseBoolean(setting.toString())) {
             return;
         }
@@ -55,7 +56,12 @@ final class DateTimeTypes {
                 SqlTypes.OFFSET_DATE_TIME, direct(registry, SqlTypes.OFFSET_DATE_TIME, OffsetDateTime.class));
         registry.addDescriptor(
                 SqlTypes.ZONED_DATE_TIME, direct(registry, SqlTypes.ZONED_DATE_TIME, ZonedDateTime.class));
-        registry.addDescriptor(SqlTypes.OFFSET_TIME, direct(registry, SqlTypes.OFFSET_TIME, OffsetTime.class));
+        JdbcType offsetTime = switch (String.valueOf(settings.get(MappingSettings.TIMEZONE_DEFAULT_STORAGE))) {
+            case "NORMALIZE" -> registry.getDescriptor(SqlTypes.TIME);
+            case "NORMALIZE_UTC" -> registry.getDescriptor(SqlTypes.TIME_UTC);
+            default -> direct(registry, SqlTypes.OFFSET_TIME, OffsetTime.class); // keeps the offset
+        };
+        registry.addDescriptor(SqlTypes.OFFSET_TIME, offsetTime);
     }
 
     /**
