@@ -250,7 +250,8 @@ class ArchitectureTests {
             .that()
             .resideInAPackage(ROOT + "jdbc..")
             .and()
-            .resideOutsideOfPackages(ROOT + "jdbc.spring", ROOT + "jdbc.hibernate")
+            .resideOutsideOfPackages(
+                    ROOT + "jdbc.spring", ROOT + "jdbc.hibernate", ROOT + "jdbc.liquibase", ROOT + "jdbc.flyway")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(

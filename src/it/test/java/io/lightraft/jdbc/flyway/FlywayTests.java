@@ -1,0 +1,77 @@
+package io.lightraft.jdbc.flyway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.jdbc.OneNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.internal.database.DatabaseTypeRegister;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FlywayTests {
+
+    @Test
+    void migratesAndCleansWithOnlyTheUrl(@TempDir Path directory, @TempDir Path scripts) throws Exception {
+        Files.writeString(scripts.resolve("V1__tables.sql"), """
+                CREATE TABLE a(id INTEGER PRIMARY KEY AUTOINCREMENT);
+                CREATE TABLE b(a INT REFERENCES a);
+                CREATE TRIGGER t AFTER INSERT ON a BEGIN INSERT INTO b VALUES (new.id); END;
+                INSERT INTO a DEFAULT VALUES;
+                """);
+        try (OneNode node = new OneNode(directory)) {
+            Flyway flyway = Flyway.configure()
+                    .dataSource(node.url, null, null)
+                    .locations("filesystem:" + scripts)
+                    .cleanDisabled(false)
+                    .load();
+
+            assertThat(flyway.migrate().migrationsExecuted).isOne();
+            assertThat(flyway.migrate().migrationsExecuted).isZero();
+            flyway.clean();
+            assertThat(flyway.migrate().migrationsExecuted).isOne();
+        }
+    }
+
+    /** Flyway has no lock of its own for SQLite. */
+    @Test
+    @Tag("thorough")
+    void instancesThatStartTogetherRunEachMigrationOnce(@TempDir Path directory, @TempDir Path scripts)
+            throws Exception {
+        Files.writeString(scripts.resolve("V1__table.sql"), "CREATE TABLE a(n);");
+        for (int version = 2; version <= 9; version++) {
+            Files.writeString(scripts.resolve("V" + version + "__row.sql"), "INSERT INTO a VALUES (1);");
+        }
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try (OneNode node = new OneNode(directory)) {
+            Callable<Integer> instance = () -> Flyway.configure()
+                    .dataSource(node.url + "?begin=immediate", null, null)
+                    .locations("filesystem:" + scripts)
+                    .load()
+                    .migrate()
+                    .migrationsExecuted;
+            int executed = 0;
+            for (Future<Integer> done : threads.invokeAll(Collections.nCopies(4, instance))) {
+                executed += done.get();
+            }
+
+            assertThat(executed).isEqualTo(9);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    @Test
+    void logsNoSecrets() {
+        assertThat(DatabaseTypeRegister.redactJdbcUrl("jdbc:lightraft://a:1/?token=secret&password=secret&begin=auto"))
+                .doesNotContain("secret")
+                .contains("begin=auto");
+    }
+}

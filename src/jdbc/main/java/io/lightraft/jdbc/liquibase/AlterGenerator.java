@@ -1,0 +1,305 @@
+package io.lightraft.jdbc.liquibase;
+
+import static io.lightraft.jdbc.liquibase.TableRebuild.quote;
+
+import io.lightraft.jdbc.liquibase.TableDefinition.Column;
+import io.lightraft.jdbc.liquibase.TableDefinition.Constraint;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import liquibase.Scope;
+import liquibase.change.Change;
+import liquibase.exception.UnexpectedLiquibaseException;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.statement.AbstractSqlStatement;
+import liquibase.statement.ColumnConstraint;
+import liquibase.statement.DatabaseFunction;
+import liquibase.statement.ForeignKeyConstraint;
+import liquibase.statement.core.AddAutoIncrementStatement;
+import liquibase.statement.core.AddColumnStatement;
+import liquibase.statement.core.AddDefaultValueStatement;
+import liquibase.statement.core.AddForeignKeyConstraintStatement;
+import liquibase.statement.core.AddPrimaryKeyStatement;
+import liquibase.statement.core.DropColumnStatement;
+import liquibase.statement.core.DropDefaultValueStatement;
+import liquibase.statement.core.DropForeignKeyConstraintStatement;
+import liquibase.statement.core.DropPrimaryKeyStatement;
+import liquibase.statement.core.DropTableStatement;
+import liquibase.statement.core.DropUniqueConstraintStatement;
+import liquibase.statement.core.ModifyDataTypeStatement;
+import org.jspecify.annotations.Nullable;
+
+/** Generates the statements that alter or drop a table, and may depend on its current definition. */
+public final class AlterGenerator extends LightraftGenerator {
+
+    @Override
+    boolean handles(AbstractSqlStatement statement) {
+        return statement instanceof AddColumnStatement
+                || statement instanceof DropColumnStatement
+                || statement instanceof ModifyDataTypeStatement
+                || statement instanceof AddDefaultValueStatement
+                || statement instanceof DropDefaultValueStatement
+                || statement instanceof AddAutoIncrementStatement
+                || statement instanceof AddPrimaryKeyStatement
+                || statement instanceof DropPrimaryKeyStatement
+                || statement instanceof AddForeignKeyConstraintStatement
+                || statement instanceof DropForeignKeyConstraintStatement
+                || statement instanceof DropUniqueConstraintStatement
+                || statement instanceof DropTableStatement;
+    }
+
+    @Override
+    List<String> generate(
+            AbstractSqlStatement statement,
+            LightraftDatabase database,
+            SqlGeneratorChain<AbstractSqlStatement> standard) {
+        try {
+            return new Alteration(database).of(statement);
+        } catch (UnexpectedLiquibaseException e) {
+            // For its log, Liquibase generates all statements of a change before it runs the first.
+            if (Boolean.FALSE.equals(Scope.getCurrentScope().get(Change.SHOULD_EXECUTE, Boolean.class))) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    private record Alteration(LightraftDatabase database) {
+
+        List<String> of(AbstractSqlStatement statement) {
+            if (statement instanceof AddColumnStatement add) {
+                return addColumns(add.isMultiple() ? add.getColumns() : List.of(add));
+            } else if (statement instanceof DropColumnStatement drop) {
+                return dropColumns(drop.isMultiple() ? drop.getColumns() : List.of(drop));
+            } else if (statement instanceof ModifyDataTypeStatement modify) {
+                return modifyType(modify);
+            } else if (statement instanceof AddDefaultValueStatement add) {
+                return rebuild(add.getTableName(), table -> {
+                    Column column = table.column(add.getColumnName());
+                    column.remove("DEFAULT");
+                    column.add(ColumnSql.defaultClause(add.getDefaultValue(), add.getColumnDataType(), database));
+                });
+            } else if (statement instanceof DropDefaultValueStatement drop) {
+                String name = drop.getColumnName();
+                return definition(drop.getTableName()).column(name).has("DEFAULT")
+                        ? rebuild(
+                                drop.getTableName(), table -> table.column(name).remove("DEFAULT"))
+                        : List.of();
+            } else if (statement instanceof AddAutoIncrementStatement add) {
+                List<String> sql = rebuild(
+                        add.getTableName(), table -> ColumnSql.autoincrement(table, table.column(add.getColumnName())));
+                sql.addAll(ColumnSql.startWith(add.getTableName(), add.getStartWith()));
+                return sql;
+            } else if (statement instanceof AddPrimaryKeyStatement add) {
+                return rebuild(add.getTableName(), table -> addPrimaryKey(table, add));
+            } else if (statement instanceof DropPrimaryKeyStatement drop) {
+                return rebuild(drop.getTableName(), table -> {
+                    require(table.remove(key -> key.kind().equals("PRIMARY")), "primary key", drop.getTableName());
+                });
+            } else if (statement instanceof AddForeignKeyConstraintStatement add) {
+                return rebuild(add.getBaseTableName(), table -> table.constraints.add(foreignKey(add)));
+            } else if (statement instanceof DropForeignKeyConstraintStatement drop) {
+                return rebuild(drop.getBaseTableName(), table -> dropForeignKey(table, drop));
+            } else if (statement instanceof DropTableStatement drop) {
+                return dropTable(drop);
+            }
+            return dropUnique((DropUniqueConstraintStatement) statement);
+        }
+
+        private TableDefinition definition(String table) {
+            return TableRebuild.definition(database, table);
+        }
+
+        private List<String> rebuild(String table, Consumer<TableDefinition> edit) {
+            return TableRebuild.statements(database, table, edit);
+        }
+
+        private List<String> addColumns(List<AddColumnStatement> added) {
+            String name = added.get(0).getTableName();
+            List<String> sql = new ArrayList<>();
+            if (added.stream().anyMatch(Alteration::needsRebuild)) {
+                sql.addAll(rebuild(name, table -> added.forEach(add -> addColumn(table, add))));
+            } else {
+                added.forEach(add -> sql.add("ALTER TABLE " + quote(name) + " ADD COLUMN " + column(add)));
+            }
+            for (AddColumnStatement add : added) {
+                if (add.isUnique()) {
+                    sql.add(CreateGenerator.uniqueIndex(
+                            add.getUniqueStatementName(), name, add.getColumnName(), database));
+                }
+                if (add.isAutoIncrement()) {
+                    sql.addAll(ColumnSql.startWith(
+                            name, add.getAutoIncrementConstraint().getStartWith()));
+                }
+            }
+            return sql;
+        }
+
+        /** SQLite's ADD COLUMN refuses these, at least if the table has rows. */
+        private static boolean needsRebuild(AddColumnStatement add) {
+            return add.isPrimaryKey()
+                    || add.isAutoIncrement()
+                    || add.getDefaultValue() instanceof DatabaseFunction
+                    || add.getDefaultValue() != null
+                            && add.getConstraints().stream().anyMatch(ForeignKeyConstraint.class::isInstance);
+        }
+
+        private void addColumn(TableDefinition table, AddColumnStatement add) {
+            Column column = column(add);
+            table.columns.add(column);
+            if (add.isAutoIncrement()) {
+                ColumnSql.autoincrement(table, column);
+            } else if (add.isPrimaryKey()) {
+                column.add("PRIMARY KEY");
+            }
+        }
+
+        private Column column(AddColumnStatement add) {
+            String name = Boolean.TRUE.equals(add.getComputed()) ? add.getColumnName() : quote(add.getColumnName());
+            Column column = new Column(name + " " + ColumnSql.type(add.getColumnType(), database));
+            if (add.getDefaultValue() != null) {
+                column.add(ColumnSql.defaultClause(add.getDefaultValue(), add.getColumnType(), database));
+            }
+            if (!add.isNullable()) {
+                column.add("NOT NULL");
+            }
+            for (ColumnConstraint constraint : add.getConstraints()) {
+                if (constraint instanceof ForeignKeyConstraint key) {
+                    String target = key.getReferences() != null
+                            ? key.getReferences()
+                            : target(key.getReferencedTableName(), key.getReferencedColumnNames());
+                    column.add(named(key.getForeignKeyName()) + "REFERENCES " + target
+                            + (key.isDeleteCascade() ? " ON DELETE CASCADE" : "")
+                            + (key.isInitiallyDeferred() ? " DEFERRABLE INITIALLY DEFERRED" : ""));
+                }
+            }
+            return column;
+        }
+
+        /** As in other databases, the indexes and constraints of a column go with it. SQLite would refuse. */
+        private List<String> dropColumns(List<DropColumnStatement> dropped) {
+            String name = dropped.get(0).getTableName();
+            List<String> columns =
+                    dropped.stream().map(DropColumnStatement::getColumnName).toList();
+            List<String> sql = new ArrayList<>(List.of("SAVEPOINT drop_columns"));
+            if (removeConstraints(definition(name), columns)) {
+                sql.addAll(rebuild(name, table -> removeConstraints(table, columns)));
+            }
+            for (String index : indexes(name)) {
+                String create = TableRebuild.query(database, "SELECT sql FROM sqlite_schema WHERE name = ?", index)
+                        .get(0);
+                String body = create.substring(create.indexOf('('));
+                if (columns.stream().anyMatch(column -> TableDefinition.mentions(body, column))) {
+                    sql.add("DROP INDEX " + quote(index));
+                }
+            }
+            columns.forEach(column -> sql.add("ALTER TABLE " + quote(name) + " DROP COLUMN " + quote(column)));
+            sql.add(TableRebuild.checkReferencesTo(name));
+            sql.add("RELEASE drop_columns");
+            return sql;
+        }
+
+        /** Returns whether any were in the way. */
+        private static boolean removeConstraints(TableDefinition table, List<String> columns) {
+            boolean found = false;
+            for (String name : columns) {
+                Column column = table.column(name);
+                found |= column.has("PRIMARY") || column.has("UNIQUE");
+                column.constraints.removeIf(constraint -> constraint.kind().matches("PRIMARY|UNIQUE|CHECK"));
+                found |= table.remove(key -> key.kind().matches("PRIMARY|UNIQUE|CHECK|FOREIGN") && key.covers(name));
+            }
+            return found;
+        }
+
+        private List<String> indexes(String table) {
+            return TableRebuild.query(database, "SELECT name FROM pragma_index_list(?) WHERE origin = 'c'", table);
+        }
+
+        private List<String> modifyType(ModifyDataTypeStatement modify) {
+            return rebuild(modify.getTableName(), table -> {
+                Column column = table.column(modify.getColumnName());
+                String type = ColumnSql.type(modify.getNewDataType(), database);
+                // An INTEGER key has 64 bits already, and would not be generated under another name.
+                boolean staysRowid = table.primaryKey().equals(List.of(column))
+                        && column.type.equalsIgnoreCase("INTEGER")
+                        && type.matches("(?i).*INT.*");
+                column.type = staysRowid ? column.type : type;
+            });
+        }
+
+        private void addPrimaryKey(TableDefinition table, AddPrimaryKeyStatement add) {
+            // SQLite alone would allow NULL in a key.
+            Arrays.stream(add.getColumnNames().split(","))
+                    .map(table::column)
+                    .filter(column -> !column.has("NOT"))
+                    .forEach(column -> column.add("NOT NULL"));
+            table.constraints.add(Constraint.of(named(add.getConstraintName()) + "PRIMARY KEY ("
+                    + database.escapeColumnNameList(add.getColumnNames()) + ")"));
+        }
+
+        private Constraint foreignKey(AddForeignKeyConstraintStatement add) {
+            definition(add.getReferencedTableName()); // SQLite wouldn't check that it exists
+            return Constraint.of(named(add.getConstraintName()) + "FOREIGN KEY ("
+                    + database.escapeColumnNameList(add.getBaseColumnNames()) + ") REFERENCES "
+                    + target(add.getReferencedTableName(), add.getReferencedColumnNames())
+                    + (add.getOnDelete() == null ? "" : " ON DELETE " + add.getOnDelete())
+                    + (add.getOnUpdate() == null ? "" : " ON UPDATE " + add.getOnUpdate())
+                    + (add.isInitiallyDeferred() ? " DEFERRABLE INITIALLY DEFERRED" : ""));
+        }
+
+        /** The driver reports an empty name for a key that has none, so that is what dropAll asks for. */
+        private static void dropForeignKey(TableDefinition table, DropForeignKeyConstraintStatement drop) {
+            String name = drop.getConstraintName() == null ? "" : drop.getConstraintName();
+            boolean found = table.remove(key -> key.isForeignKey() && key.name().equalsIgnoreCase(name));
+            require(found || name.isEmpty(), "foreign key " + name, drop.getBaseTableName());
+        }
+
+        private List<String> dropUnique(DropUniqueConstraintStatement drop) {
+            String name = drop.getConstraintName();
+            String table = drop.getTableName();
+            if (indexes(table).stream().anyMatch(index -> index.equalsIgnoreCase(name))) {
+                return List.of(
+                        "SAVEPOINT drop_key",
+                        "DROP INDEX " + quote(name),
+                        TableRebuild.checkReferencesTo(table),
+                        "RELEASE drop_key");
+            }
+            return rebuild(table, definition -> {
+                boolean found = definition.remove(
+                        key -> key.kind().equals("UNIQUE") && key.name().equalsIgnoreCase(name));
+                require(found, "unique constraint " + name, table);
+            });
+        }
+
+        /** With cascadeConstraints, other tables lose their foreign keys. SQLite would delete their rows instead. */
+        private List<String> dropTable(DropTableStatement drop) {
+            String name = drop.getTableName();
+            List<String> sql = new ArrayList<>();
+            String children = """
+                    SELECT DISTINCT t.name FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
+                    WHERE t.type = 'table' AND k."table" = ? COLLATE NOCASE AND t.name <> ? COLLATE NOCASE""";
+            if (drop.isCascadeConstraints()) {
+                for (String child : TableRebuild.query(database, children, name, name)) {
+                    sql.addAll(rebuild(child, table -> table.remove(key -> key.references(name))));
+                }
+            }
+            sql.add("DROP TABLE " + quote(name));
+            return sql;
+        }
+
+        private String target(String table, String columns) {
+            return quote(table) + " (" + database.escapeColumnNameList(columns) + ")";
+        }
+
+        private static String named(@Nullable String name) {
+            return name == null || name.isBlank() ? "" : "CONSTRAINT " + quote(name) + " ";
+        }
+
+        private static void require(boolean found, String what, String table) {
+            if (!found) {
+                throw new UnexpectedLiquibaseException("Table " + table + " has no " + what + ".");
+            }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.lightraft.jdbc.liquibase;
+
+import io.lightraft.jdbc.liquibase.TableDefinition.Column;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.regex.Pattern;
+import liquibase.Scope;
+import liquibase.database.Database;
+import liquibase.datatype.DataTypeFactory;
+import liquibase.datatype.LiquibaseDataType;
+import liquibase.datatype.core.DateTimeType;
+import liquibase.exception.UnexpectedLiquibaseException;
+import liquibase.statement.DatabaseFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the parts of a column's definition as SQLite accepts them. */
+final class ColumnSql {
+
+    private static final Pattern UNDEFINED_PROPERTY = Pattern.compile("\\$\\{\\w+}");
+
+    private ColumnSql() {}
+
+    static String type(@Nullable String type, Database database) {
+        return type == null ? "" : type(DataTypeFactory.getInstance().fromDescription(type, database), database);
+    }
+
+    /** Liquibase would make a timestamp TEXT, and the driver would then report and return it as a string. */
+    static String type(LiquibaseDataType type, Database database) {
+        return type instanceof DateTimeType
+                ? "TIMESTAMP"
+                : accepted(type.toDatabaseDataType(database).toString());
+    }
+
+    /**
+     * Changelogs often define types as properties for a few databases only. SQLite takes any name as a type, and finds
+     * what it needs in {@code clobType}, {@code blobType} or {@code floatType}.
+     */
+    private static String accepted(String type) {
+        if (!UNDEFINED_PROPERTY.matcher(type).matches()) {
+            return type;
+        }
+        String name = type.substring(2, type.length() - 1);
+        Scope.getCurrentScope()
+                .getLog(ColumnSql.class)
+                .warning(
+                        "The property " + name + " has no value for dbms=\"sqlite\", so its name is used as the type.");
+        return name;
+    }
+
+    static String defaultClause(Object value, @Nullable String type, Database database) {
+        DataTypeFactory types = DataTypeFactory.getInstance();
+        if (value instanceof DatabaseFunction function) {
+            String sql = database.generateDatabaseFunctionValue(function);
+            return sql.regionMatches(true, 0, "GENERATED ", 0, 10) ? sql : "DEFAULT (" + sql + ")";
+        }
+        return "DEFAULT "
+                + (type == null ? types.fromObject(value, database) : types.fromDescription(type, database))
+                        .objectToSql(value, database);
+    }
+
+    /** Makes a column the table's AUTOINCREMENT key, which SQLite allows only for the type INTEGER. */
+    static void autoincrement(TableDefinition table, Column column) {
+        List<Column> key = table.primaryKey();
+        if (!key.isEmpty() && !key.equals(List.of(column))) {
+            throw new UnexpectedLiquibaseException(
+                    "SQLite generates values only for a primary key of one column, which " + column.name
+                            + " is not. Remove autoIncrement, or change the key.");
+        }
+        String name = table.allConstraints()
+                .filter(constraint -> constraint.kind().equals("PRIMARY")
+                        && !constraint.name().isEmpty())
+                .map(constraint -> "CONSTRAINT " + TableRebuild.quote(constraint.name()) + " ")
+                .findFirst()
+                .orElse("");
+        table.remove(constraint -> constraint.kind().equals("PRIMARY"));
+        column.type = "INTEGER";
+        column.add(name + "PRIMARY KEY AUTOINCREMENT");
+    }
+
+    /** Returns the statements that make a table's generated ids at least {@code first}. */
+    static List<String> startWith(String table, @Nullable BigInteger first) {
+        if (first == null) {
+            return List.of();
+        }
+        String name = TableRebuild.literal(table);
+        String row = "name = " + name + " COLLATE NOCASE";
+        return List.of(
+                "INSERT INTO sqlite_sequence SELECT " + name
+                        + ", 0 WHERE NOT EXISTS (SELECT 1 FROM sqlite_sequence WHERE " + row + ")",
+                "UPDATE sqlite_sequence SET seq = max(seq, " + first + " - 1) WHERE " + row);
+    }
+}

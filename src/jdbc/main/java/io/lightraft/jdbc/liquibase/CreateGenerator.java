@@ -1,0 +1,113 @@
+package io.lightraft.jdbc.liquibase;
+
+import static io.lightraft.jdbc.liquibase.TableRebuild.quote;
+
+import io.lightraft.jdbc.liquibase.TableDefinition.Column;
+import io.lightraft.jdbc.liquibase.TableDefinition.Constraint;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import liquibase.database.Database;
+import liquibase.datatype.LiquibaseDataType;
+import liquibase.datatype.core.DateTimeType;
+import liquibase.exception.UnexpectedLiquibaseException;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.statement.AbstractSqlStatement;
+import liquibase.statement.AutoIncrementConstraint;
+import liquibase.statement.DatabaseFunction;
+import liquibase.statement.core.AddUniqueConstraintStatement;
+import liquibase.statement.core.AlterSequenceStatement;
+import liquibase.statement.core.CreateSequenceStatement;
+import liquibase.statement.core.CreateTableStatement;
+import liquibase.statement.core.DropSequenceStatement;
+import liquibase.statement.core.RenameSequenceStatement;
+import liquibase.statement.core.SetNullableStatement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Generates the statements that don't depend on the current schema. A sequence becomes the table that Hibernate uses in
+ * its place.
+ */
+public final class CreateGenerator extends LightraftGenerator {
+
+    @Override
+    boolean handles(AbstractSqlStatement statement) {
+        return statement instanceof CreateTableStatement
+                || statement instanceof AddUniqueConstraintStatement
+                || statement instanceof SetNullableStatement
+                || statement instanceof CreateSequenceStatement
+                || statement instanceof AlterSequenceStatement
+                || statement instanceof RenameSequenceStatement
+                || statement instanceof DropSequenceStatement;
+    }
+
+    @Override
+    List<String> generate(
+            AbstractSqlStatement statement,
+            LightraftDatabase database,
+            SqlGeneratorChain<AbstractSqlStatement> standard) {
+        if (statement instanceof CreateTableStatement create) {
+            return createTable(create, standard.generateSql(create, database)[0].toSql(), database);
+        } else if (statement instanceof AddUniqueConstraintStatement add) {
+            return List.of(uniqueIndex(add.getConstraintName(), add.getTableName(), add.getColumnNames(), database));
+        } else if (statement instanceof SetNullableStatement set) {
+            return List.of("ALTER TABLE " + quote(set.getTableName()) + " ALTER COLUMN " + quote(set.getColumnName())
+                    + (set.isNullable() ? " DROP" : " SET") + " NOT NULL");
+        } else if (statement instanceof CreateSequenceStatement create) {
+            BigInteger first = Objects.requireNonNullElse(
+                    create.getStartValue(), Objects.requireNonNullElse(create.getMinValue(), BigInteger.ONE));
+            String name = quote(create.getSequenceName());
+            return List.of(
+                    "CREATE TABLE " + name + " (next_val BIGINT)", "INSERT INTO " + name + " VALUES (" + first + ")");
+        } else if (statement instanceof AlterSequenceStatement alter) {
+            // The table has no increment: Hibernate adds its allocationSize.
+            BigInteger least = Objects.requireNonNullElse(alter.getMinValue(), BigInteger.ZERO);
+            return List.of("UPDATE " + quote(alter.getSequenceName()) + " SET next_val = max(next_val, " + least + ")");
+        } else if (statement instanceof RenameSequenceStatement rename) {
+            return List.of("ALTER TABLE " + quote(rename.getOldSequenceName()) + " RENAME TO "
+                    + quote(rename.getNewSequenceName()));
+        }
+        return List.of("DROP TABLE " + quote(((DropSequenceStatement) statement).getSequenceName()));
+    }
+
+    /** Corrects what SQLite would refuse in Liquibase's statement. */
+    private static List<String> createTable(CreateTableStatement create, String standard, Database database) {
+        TableDefinition table = new TableDefinition(standard);
+        List<String> after = new ArrayList<>();
+        for (int i = 0; i < create.getColumns().size(); i++) {
+            Column column = table.columns.get(i);
+            String name = create.getColumns().get(i);
+            LiquibaseDataType type = create.getColumnTypes().get(name);
+            // A type may end in constraints, which the column has taken apart already.
+            if (type != null && (type instanceof DateTimeType || column.type.startsWith("${"))) {
+                column.type = ColumnSql.type(type, database);
+            }
+            if (create.getDefaultValue(name) instanceof DatabaseFunction function) {
+                column.constraints.removeIf(constraint -> !constraint.kind().matches("NOT|PRIMARY"));
+                column.add(ColumnSql.defaultClause(function, null, database));
+            }
+        }
+        for (AutoIncrementConstraint generated : create.getAutoIncrementConstraints()) {
+            Column column = table.column(generated.getColumnName());
+            if (!table.primaryKey().equals(List.of(column))) {
+                throw new UnexpectedLiquibaseException(
+                        "SQLite generates values only for a primary key of one column." + " Make " + column.name
+                                + " the key of " + create.getTableName() + ", or remove autoIncrement.");
+            }
+            ColumnSql.autoincrement(table, column);
+            after.addAll(ColumnSql.startWith(create.getTableName(), generated.getStartWith()));
+        }
+        table.constraints.replaceAll(key -> Constraint.of(key.sql()
+                .replaceFirst("^CONSTRAINT null ", "")
+                .replaceFirst(" INITIALLY DEFERRED( DEFERRABLE)?$", " DEFERRABLE INITIALLY DEFERRED")));
+        after.add(0, table.toString());
+        return after;
+    }
+
+    static String uniqueIndex(@Nullable String name, String table, String columns, Database database) {
+        String index = name == null ? table + "_" + columns.replaceAll("[,\\s]+", "_") + "_key" : name;
+        return "CREATE UNIQUE INDEX " + quote(index) + " ON " + quote(table) + " ("
+                + database.escapeColumnNameList(columns) + ")";
+    }
+}

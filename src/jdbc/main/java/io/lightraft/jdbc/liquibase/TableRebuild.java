@@ -1,0 +1,128 @@
+package io.lightraft.jdbc.liquibase;
+
+import io.lightraft.jdbc.liquibase.TableDefinition.Column;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import liquibase.Scope;
+import liquibase.exception.UnexpectedLiquibaseException;
+import liquibase.executor.ExecutorService;
+
+/**
+ * Gives the statements that replace a table by one with another definition, all or nothing. The rows wait in a second
+ * table meanwhile. No table is renamed, because SQLite would carry the new name into views and foreign keys.
+ */
+final class TableRebuild {
+
+    private static final String COPY = "liquibase_rebuild";
+
+    private TableRebuild() {}
+
+    static TableDefinition definition(LightraftDatabase database, String table) {
+        if (!Scope.getCurrentScope()
+                .getSingleton(ExecutorService.class)
+                .getExecutor("jdbc", database)
+                .updatesDatabase()) {
+            // Earlier changes in the script would outdate the definition, and a rebuild would undo them.
+            throw new UnexpectedLiquibaseException("This change to " + table + " depends on the table's current"
+                    + " definition, so it is not available in SQL output mode. Run update instead.");
+        }
+        List<String> sql = query(
+                database, "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE", table);
+        if (sql.isEmpty()) {
+            throw new UnexpectedLiquibaseException("No such table: " + table);
+        }
+        return new TableDefinition(sql.get(0));
+    }
+
+    /** @param edit may add columns, and change types and constraints; it may not remove columns */
+    static List<String> statements(LightraftDatabase database, String table, Consumer<TableDefinition> edit) {
+        TableDefinition definition = definition(database, table);
+        boolean hadRowid = definition.hasHiddenRowid();
+        List<String> columns = definition.columns.stream()
+                .filter(column -> !isGenerated(column))
+                .map(column -> quote(column.name))
+                .collect(Collectors.toCollection(ArrayList::new));
+        edit.accept(definition);
+        if (hadRowid && definition.hasHiddenRowid()) {
+            columns.add("_rowid_"); // a full-text index may refer to it
+        }
+        String names = String.join(", ", columns);
+        String name = quote(table);
+
+        List<String> sql = new ArrayList<>();
+        sql.add("SAVEPOINT rebuild");
+        sql.add("CREATE TABLE " + COPY + "(" + names + ")"); // without types, so that no value is converted
+        sql.add("INSERT INTO " + COPY + " SELECT " + names + " FROM " + name);
+        boolean counts =
+                definition.hasAutoincrement() && definition(database, table).hasAutoincrement();
+        String counter = "FROM sqlite_sequence WHERE name = " + literal(table) + " COLLATE NOCASE";
+        if (counts) {
+            sql.add("CREATE TABLE " + COPY + "_counter AS SELECT name, seq " + counter);
+        }
+        // Within a transaction, this only keeps DROP TABLE from deleting or refusing the rows of other tables.
+        sql.add("PRAGMA foreign_keys = OFF");
+        sql.add("DROP TABLE " + name);
+        sql.add("PRAGMA foreign_keys = ON");
+        sql.add(definition.toString());
+        if (counts) {
+            sql.add("INSERT INTO sqlite_sequence SELECT * FROM " + COPY + "_counter");
+            sql.add("DROP TABLE " + COPY + "_counter");
+        }
+        sql.addAll(attached(database, table, "index")); // a foreign key to the table itself may need one
+        // OR ABORT overrules an ON CONFLICT clause, which would drop rows without a word.
+        sql.add("INSERT OR ABORT INTO " + name + "(" + names + ") SELECT * FROM " + COPY);
+        sql.add("DROP TABLE " + COPY);
+        sql.add(checkReferencesTo(table));
+        sql.addAll(attached(database, table, "trigger"));
+        sql.add("RELEASE rebuild");
+        return sql;
+    }
+
+    /** Returns a statement that fails with "foreign key mismatch" if a table references a key that is gone. */
+    static String checkReferencesTo(String table) {
+        return "DELETE FROM " + quote(table) + " WHERE 0";
+    }
+
+    private static boolean isGenerated(Column column) {
+        return column.has("GENERATED") || column.has("AS");
+    }
+
+    private static List<String> attached(LightraftDatabase database, String table, String type) {
+        return query(
+                database,
+                "SELECT sql FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE AND type = ? AND sql NOT NULL ORDER BY rowid",
+                table,
+                type);
+    }
+
+    /** Returns the first column of each row. */
+    static List<String> query(LightraftDatabase database, String sql, String... values) {
+        try (PreparedStatement query = database.jdbc().prepareStatement(sql)) {
+            for (int i = 0; i < values.length; i++) {
+                query.setString(i + 1, values[i]);
+            }
+            List<String> result = new ArrayList<>();
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    result.add(rows.getString(1));
+                }
+            }
+            return result;
+        } catch (SQLException e) {
+            throw new UnexpectedLiquibaseException("Could not read the schema: " + e.getMessage(), e);
+        }
+    }
+
+    static String quote(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+}
