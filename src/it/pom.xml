@@ -72,6 +72,30 @@
       <artifactId>flyway-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Frameworks that the manual lists, run under load. jOOQ 3.19 is the last for Java 17. -->
+    <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-jpa</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mybatis</groupId>
+      <artifactId>mybatis</artifactId>
+      <version>3.5.19</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jooq</groupId>
+      <artifactId>jooq</artifactId>
+      <version>3.19.26</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jdbi</groupId>
+      <artifactId>jdbi3-core</artifactId>
+      <version>3.49.5</version>
+      <scope>test</scope>
+    </dependency>
     <!-- What the Hibernate dialect is compared with: H2 for answers, the community dialect for stored values. -->
     <dependency>
       <groupId>com.h2database</groupId>
