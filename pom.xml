@@ -39,6 +39,7 @@
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <night-config.version>3.8.3</night-config.version>
     <picocli.version>4.7.7</picocli.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <!-- The last CodeMirror series that needs no bundler. -->
     <codemirror.version>5.65.19</codemirror.version>
     <uplot.version>1.6.30</uplot.version>

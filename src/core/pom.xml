@@ -69,6 +69,12 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <!-- Percentiles of write latency. Micrometer uses it too, but the starter doesn't bring Micrometer. -->
+    <dependency>
+      <groupId>org.hdrhistogram</groupId>
+      <artifactId>HdrHistogram</artifactId>
+      <version>${hdrhistogram.version}</version>
+    </dependency>
     <!-- Password hashing. -->
     <dependency>
       <groupId>org.springframework.security</groupId>

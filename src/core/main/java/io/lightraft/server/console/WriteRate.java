@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,14 +16,14 @@ final class WriteRate {
 
     private static final long SPAN_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
     private static final long OLDEST_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final double SLOWEST_QUANTILE = 0.99;
+    private static final double SLOWEST_PERCENTILE = 99;
 
     /**
      * @param slowestMillis the 99th percentile of the durations; null if there were no writes
      */
     record Rate(double perSecond, @Nullable Double slowestMillis) {}
 
-    private record Sample(long nanos, long[] counts) {}
+    private record Sample(long nanos, Histogram durations) {}
 
     private final Latencies writes;
     private final LongSupplier nanoTime;
@@ -38,7 +39,7 @@ final class WriteRate {
      * second. Returns null if there is no such sample from the last ten seconds.
      */
     synchronized @Nullable Rate sample() {
-        Sample now = new Sample(nanoTime.getAsLong(), writes.counts());
+        Sample now = new Sample(nanoTime.getAsLong(), writes.snapshot());
         Sample since = null;
         while (!samples.isEmpty() && now.nanos() - samples.getFirst().nanos() >= SPAN_NANOS) {
             since = samples.removeFirst();
@@ -50,12 +51,11 @@ final class WriteRate {
         if (since == null || now.nanos() - since.nanos() > OLDEST_NANOS) {
             return null;
         }
-        long count = 0;
-        for (int i = 0; i < now.counts().length; i++) {
-            count += now.counts()[i] - since.counts()[i];
-        }
+        Histogram recent = now.durations().copy();
+        recent.subtract(since.durations());
+        long count = recent.getTotalCount();
         double seconds = (now.nanos() - since.nanos()) / 1e9;
-        long slowest = Latencies.quantileNanos(since.counts(), now.counts(), SLOWEST_QUANTILE);
+        long slowest = recent.getValueAtPercentile(SLOWEST_PERCENTILE);
         return new Rate(count / seconds, count == 0 ? null : slowest / 1e6);
     }
 }

@@ -34,6 +34,22 @@ class WriteRateTests {
     }
 
     @Test
+    void reportsThe99thPercentileOfRecentWritesOnly() {
+        writes.add(Long.MAX_VALUE);
+        rate.sample();
+        for (int i = 0; i < 20; i++) {
+            writes.add(TimeUnit.MILLISECONDS.toNanos(50));
+        }
+        writes.add(0);
+        pass(1_000, 979);
+
+        assertThat(rate.sample()).satisfies(last -> {
+            assertThat(last.perSecond()).isEqualTo(1_000);
+            assertThat(last.slowestMillis()).isBetween(50.0, 50.5);
+        });
+    }
+
+    @Test
     void isNoMeanOfTheTimeInWhichNobodyLooked() {
         rate.sample();
         pass(3_600_000, 5_000);
