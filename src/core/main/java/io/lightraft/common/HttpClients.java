@@ -3,15 +3,15 @@ package io.lightraft.common;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLException;
 import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -76,16 +76,22 @@ public final class HttpClients {
     }
 
     private static Response connect(Interceptor.Chain chain) throws IOException {
+        AtomicBoolean sent = new AtomicBoolean();
         Request request = chain.request()
                 .newBuilder()
                 .header("Accept-Encoding", "identity")
+                .tag(AtomicBoolean.class, sent)
                 .build();
         while (true) {
             try {
                 return chain.proceed(request);
             } catch (ClosedWhileIdle e) {
                 // Nothing was sent, and the pool has dropped that connection.
-            } catch (UnknownHostException | NoRouteToHostException e) {
+            } catch (IOException e) {
+                if (sent.get() || e instanceof SSLException) {
+                    throw e;
+                }
+                // An unknown host, an unreachable network, a timeout and so on.
                 throw (ConnectException) new ConnectException(e.getMessage()).initCause(e);
             }
         }
@@ -104,6 +110,7 @@ public final class HttpClients {
             socket.close();
             throw new ClosedWhileIdle();
         }
+        chain.request().tag(AtomicBoolean.class).set(true);
         Response response = chain.proceed(chain.request());
         lastUsed.put(socket, System.nanoTime());
         return response;

@@ -12,6 +12,9 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +76,25 @@ class HttpClientsTests {
         assertThatIOException().isThrownBy(this::post).isInstanceOf(ConnectException.class);
     }
 
+    @Test
+    void reportsEveryFailureToConnectAsAConnectException() {
+        for (IOException failure :
+                List.of(new UnknownHostException(), new SocketException(), new SocketTimeoutException())) {
+            OkHttpClient failing = client.newBuilder()
+                    .addInterceptor(chain -> {
+                        throw failure;
+                    })
+                    .build();
+
+            assertThatIOException().isThrownBy(() -> post(failing)).isInstanceOf(ConnectException.class);
+        }
+    }
+
     private int post() throws IOException {
+        return post(client);
+    }
+
+    private int post(OkHttpClient client) throws IOException {
         Request request = new Request.Builder()
                 .url("http://127.0.0.1:" + node.getLocalPort())
                 .post(HttpClients.body(new ByteArrayInputStream(new byte[] {'$'}), 1))
