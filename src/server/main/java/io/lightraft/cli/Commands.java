@@ -17,6 +17,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** All commands. To add one, write a {@link Subcommand} and list it here. */
 @Command(
@@ -69,7 +70,10 @@ public final class Commands {
                     .getCommand();
             return command.execute(out, errors, properties);
         } catch (ParameterException e) {
-            errors.println(Subcommand.withoutPasswords(String.valueOf(e.getMessage()), List.of(arguments)));
+            String message = e instanceof UnmatchedArgumentException unknown
+                    ? "unknown argument " + unknown.getUnmatched().get(0)
+                    : String.valueOf(e.getMessage());
+            errors.println(Subcommand.withoutPasswords(message, List.of(arguments)));
             errors.print(help(arguments[0]));
             return ExitCode.FAILED;
         }

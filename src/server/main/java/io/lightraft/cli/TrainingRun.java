@@ -1,5 +1,6 @@
 package io.lightraft.cli;
 
+import io.lightraft.app.config.StartupException;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.Subcommand;
 import io.lightraft.common.HttpClients;
@@ -25,7 +26,7 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Unmatched;
 
 /**
  * The command {@code train [SECONDS]}: runs two nodes with temporary data for a moment, so that the JVM can archive the
@@ -33,7 +34,11 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "train",
-        description = "Archive the classes that a node needs, for faster starts. Run it through bin/lightraft.")
+        customSynopsis = "lightraft train [SECONDS]",
+        description = {
+            "Archive the classes that a node needs, for faster starts. Run it through bin/lightraft.",
+            "SECONDS is how long to run under load. Default: as briefly as possible."
+        })
 public final class TrainingRun extends Subcommand {
 
     private static final int NODES = 2;
@@ -41,11 +46,16 @@ public final class TrainingRun extends Subcommand {
     private static final List<String> TRANSACTION_MODES = List.of("DEFERRED", "IMMEDIATE", "CONCURRENT", "READONLY");
     private static final Pattern BATON = Pattern.compile("\"baton\":(\"[^\"]*\")");
 
-    @Parameters(paramLabel = "SECONDS", description = "How long to run under load. Default: as briefly as possible.")
-    private List<Long> seconds = List.of(0L);
+    /** Only the first one counts. */
+    @Unmatched
+    private List<String> words = new ArrayList<>();
 
     @Override
     protected int run() throws IOException {
+        String seconds = words.isEmpty() ? "0" : words.get(0);
+        if (!seconds.matches("[-+]?\\d{1,18}")) {
+            throw new StartupException("train takes a number of seconds, but got \"" + seconds + "\"");
+        }
         Path directory = Files.createTempDirectory("lightraft-train-");
         Launcher launcher = new Launcher(errors);
         OkHttpClient http = HttpClients.builder(Duration.ZERO)
@@ -66,7 +76,7 @@ public final class TrainingRun extends Subcommand {
                 send(http, url + "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
                 send(http, url + "/actuator/health", "");
             }
-            Deadline end = Deadline.in(Duration.ofSeconds(Math.max(0, seconds.get(0))));
+            Deadline end = Deadline.in(Duration.ofSeconds(Math.max(0, Long.parseLong(seconds))));
             IntStream.range(0, CLIENTS)
                     .mapToObj(client -> CompletableFuture.runAsync(
                             () -> use(http, urls[client % NODES], end), task -> new Thread(task).start()))

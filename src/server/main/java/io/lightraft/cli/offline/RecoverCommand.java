@@ -91,8 +91,11 @@ public final class RecoverCommand extends OfflineCommand {
         out.println("  members now:             " + members(plan.before().confState()));
         out.println("  members afterwards:      node " + index + " alone, from index "
                 + plan.after().index() + ", term " + plan.after().term() + " on");
-        out.println("All log entries are kept. The last " + (plan.lastIndex() - plan.committed())
-                + " are not known to be committed; recovery commits them.");
+        long uncertain = plan.lastIndex() - plan.committed();
+        out.println("All log entries are kept."
+                + (uncertain == 0
+                        ? ""
+                        : " The last " + uncertain + " are not known to be committed; recovery commits them."));
         out.println("What may be lost: writes that the other nodes acknowledged but this node never received. If"
                 + " several nodes are left, run this command for each, and recover the one whose last entry has the"
                 + " highest term, then the highest index.");
