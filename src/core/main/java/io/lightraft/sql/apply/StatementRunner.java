@@ -24,9 +24,11 @@ import io.lightraft.sql.text.VirtualTableRow;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.PreparedStatementCreator;
 
 /**
  * Runs one statement on a writing connection, with deterministic functions and within the limits of a command. It does
@@ -352,23 +354,21 @@ final class StatementRunner implements AutoCloseable {
                 && !changedSchema
                 && !writer.needsReopen()
                 && StatementCache.accepts(sql);
-        PreparedStatement prepared = cacheable ? writer.cache().take(sql) : null;
-        if (prepared == null) {
-            long clockReads = functions.clockReads();
-            prepared = writer.connection().prepareStatement(sql);
-            cacheable &= functions.clockReads() == clockReads; // otherwise its plan depends on the time
-        }
-        boolean keep = false;
+        long clockReads = functions.clockReads();
+        StatementCache.Reusable prepared = writer.cache().prepare(sql, cacheable);
+        boolean keep = cacheable && functions.clockReads() == clockReads; // otherwise its plan depends on the time
         try {
-            StatementResult result = run(prepared, statement, head);
-            keep = cacheable;
-            return result;
-        } finally {
-            if (keep) {
-                writer.cache().put(sql, prepared);
-            } else {
-                prepared.close();
+            return Objects.requireNonNull(writer.jdbc()
+                    .execute((PreparedStatementCreator) connection -> prepared, running -> {
+                        StatementResult result = run(running, statement, head);
+                        prepared.setReused(keep);
+                        return result;
+                    }));
+        } catch (DataAccessException e) {
+            if (e.getCause() instanceof SQLException failure) {
+                throw failure;
             }
+            throw e;
         }
     }
 

@@ -213,7 +213,7 @@ public final class SqliteConnections {
         }
     }
 
-    /** Returns a template for Lightraft's own statements. Not for users' SQL, parts of which the driver interprets. */
+    /** Returns a template on the connection. Give it users' SQL only as prepared statements: the driver interprets others. */
     public static JdbcTemplate jdbc(Connection connection) {
         return new JdbcTemplate(new SingleConnectionDataSource(connection, true));
     }

@@ -1,12 +1,12 @@
 package io.lightraft.sql.connection;
 
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.support.JdbcUtils;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.jdbc4.JDBC4PreparedStatement;
 
 /**
  * Keeps the statements of transactions prepared, as a short statement takes longer to prepare than to run. A statement
@@ -22,23 +22,55 @@ public final class StatementCache {
     private static final int MAX_CHARS = 4_000;
 
     /** The statements by their texts, least recently used first. */
-    private final Map<String, PreparedStatement> statements = new LinkedHashMap<>();
+    private final Map<String, Reusable> statements = new LinkedHashMap<>();
+
+    private final SQLiteConnection connection;
+
+    StatementCache(SQLiteConnection connection) {
+        this.connection = connection;
+    }
 
     public static boolean accepts(String sql) {
         return sql.length() <= MAX_CHARS;
     }
 
-    /** Takes a statement out of the cache. Returns null if it is not there. */
-    public @Nullable PreparedStatement take(String sql) {
-        return statements.remove(sql);
+    /** A statement that can go back into the cache when it is closed. */
+    public final class Reusable extends JDBC4PreparedStatement {
+
+        private boolean reused;
+
+        private Reusable(String text) throws SQLException {
+            super(connection, text);
+        }
+
+        /** Sets whether the next {@link #close} puts the statement into the cache. */
+        public void setReused(boolean reused) {
+            this.reused = reused;
+        }
+
+        @Override
+        public void close() throws SQLException {
+            if (reused) {
+                reused = false;
+                put(sql, this);
+            } else {
+                super.close();
+            }
+        }
     }
 
-    public void put(String sql, PreparedStatement statement) throws SQLException {
+    /** Prepares a statement, or takes it out of the cache if that is allowed. */
+    public Reusable prepare(String sql, boolean mayBeCached) throws SQLException {
+        Reusable cached = mayBeCached ? statements.remove(sql) : null;
+        return cached != null ? cached : new Reusable(sql);
+    }
+
+    private void put(String sql, Reusable statement) throws SQLException {
         statement.clearParameters();
         statements.put(sql, statement);
         if (statements.size() > MAX_STATEMENTS) {
-            Iterator<PreparedStatement> all = statements.values().iterator();
-            PreparedStatement eldest = all.next();
+            Iterator<Reusable> all = statements.values().iterator();
+            Reusable eldest = all.next();
             all.remove();
             eldest.close();
         }

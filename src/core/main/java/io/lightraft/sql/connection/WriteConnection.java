@@ -21,7 +21,7 @@ public final class WriteConnection implements AutoCloseable {
     private final JdbcTemplate jdbc;
     private final ConnectionSettings settings;
     private final PreparedStatements prepared;
-    private final StatementCache cache = new StatementCache();
+    private final StatementCache cache;
     private ClusterLimits limits;
     private boolean worn;
 
@@ -29,6 +29,7 @@ public final class WriteConnection implements AutoCloseable {
         this.file = file;
         connection = SqliteConnections.openWriter(file, limits);
         jdbc = SqliteConnections.jdbc(connection);
+        cache = new StatementCache(connection);
         settings = new ConnectionSettings(connection, cache::clear);
         prepared = new PreparedStatements(connection);
         this.limits = limits;
