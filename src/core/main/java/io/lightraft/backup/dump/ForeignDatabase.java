@@ -34,9 +34,6 @@ final class ForeignDatabase {
 
     private static final Logger log = LoggerFactory.getLogger(ForeignDatabase.class);
 
-    /** From this version of the rules on, nodes leave LIKE alone, so a schema may use it in an index. */
-    private static final int RULES_OF_LIKE = 4;
-
     private final Path file;
     private final Session session;
     private final ClusterLimits limits;
@@ -148,12 +145,12 @@ final class ForeignDatabase {
             writer.settings().use(Settings.NONE);
             readSchema(writer);
             notes.addAll(SchemaReview.of(writer.jdbc()));
-            if (!rules.areAtLeast(RULES_OF_LIKE)) {
+            if (!rules.allowsLikeInSchema()) {
                 writer.execute("PRAGMA case_sensitive_like = 0");
                 readSchema(writer);
             }
         } catch (SQLException e) {
-            if (!rules.areAtLeast(RULES_OF_LIKE) && SqlErrors.message(e).contains("non-deterministic")) {
+            if (!rules.allowsLikeInSchema() && SqlErrors.message(e).contains("non-deterministic")) {
                 throw new IOException("its schema has LIKE in an index or a generated column, and some node of the"
                         + " cluster runs an older release, which would end with it. Upgrade all nodes first");
             }

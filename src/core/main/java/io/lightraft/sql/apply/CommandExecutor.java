@@ -191,7 +191,7 @@ public final class CommandExecutor implements AutoCloseable {
     /** Runs a statement that is being recorded, after {@link #start}. */
     public StatementResult step(RecordedStatement recorded) throws TransactionLost, SQLException {
         StatementResult result = repeat(recorded);
-        if (result == SEQUENCE_EXHAUSTED && !rules.areAtLeast(4)) {
+        if (result == SEQUENCE_EXHAUSTED && !rules.failsOnlyTheStatementOfAnExhaustedSequence()) {
             throw new TransactionLost(0, SEQUENCE_EXHAUSTED); // as in SQLite before 3.55, which other nodes may have
         }
         if (result instanceof StatementResult.Failed failed && runner.mayHavePickedRowid()) {
@@ -274,7 +274,7 @@ public final class CommandExecutor implements AutoCloseable {
         try {
             counts.runSavepointStatement(savepoint);
         } catch (SQLException e) {
-            if (writer < 0 || !rules.areAtLeast(4) || !SqlErrors.isDeterministic(e)) {
+            if (writer < 0 || !rules.blamesStatementsForFullTextErrors() || !SqlErrors.isDeterministic(e)) {
                 throw e;
             }
             throw new TransactionLost(writer, SqlErrors.failed(e));
@@ -319,7 +319,7 @@ public final class CommandExecutor implements AutoCloseable {
      * drop the old table, but SQLite ignores it within a transaction.
      */
     private StatementResult runOne(Statement statement, SqlHead head, Moment moment, int number) throws SQLException {
-        if (head.verb().equals("PRAGMA") && rules.areAtLeast(4)) {
+        if (head.verb().equals("PRAGMA") && rules.emulatesForeignKeysOff()) {
             SqlText pragma = SqlText.parse(statement.sql());
             keysOff |= pragma.setting() == Setting.FOREIGN_KEYS && !pragma.on();
         }

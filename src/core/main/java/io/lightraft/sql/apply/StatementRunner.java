@@ -81,11 +81,11 @@ final class StatementRunner implements AutoCloseable {
         this.rules = rules;
         schema = new SchemaChanges(writer);
         queries = new PlainQueries(writer);
-        largest = rules.areAtLeast(4) ? new LargestRowid(writer, rules) : null;
+        largest = rules.watchesLargestRowid() ? new LargestRowid(writer, rules) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
         ofNode = new NodeFunctions(writer.connection(), rules);
         budget.attach(writer.connection());
-        texts = LongTexts.ofWriter(writer.connection(), limits.maxValueBytes(), rules.areAtLeast(4));
+        texts = LongTexts.ofWriter(writer.connection(), limits.maxValueBytes(), rules.treatsLongPatternsAsHeavy());
         patches = LongTexts.ofPatches(writer.connection(), limits.maxValueBytes());
     }
 
@@ -204,7 +204,7 @@ final class StatementRunner implements AutoCloseable {
             throws SQLException {
         ran = false;
         budget.credit(() -> SqlLexer.countTokens(statement.sql()));
-        if (isTransaction && rules.areAtLeast(4)) {
+        if (isTransaction && rules.limitsReturnedBytesPerStatement()) {
             returnableBytes = limits.maxReturnedBytes();
         }
         // Set the clock before preparing: the planner calls date functions to estimate row counts.
@@ -218,9 +218,9 @@ final class StatementRunner implements AutoCloseable {
             if (refusal != null) {
                 return new StatementResult.Failed(SqlErrors.REFUSED, refusal);
             }
-            StatementResult complaint = rules.areAtLeast(4)
+            StatementResult complaint = rules.checksSchemaChanges()
                     ? complaint(statement, head)
-                    : rules.areAtLeast(2) ? schema.complaintOfLike(statement.sql(), head) : null;
+                    : rules.refusesLikeInSchema() ? schema.complaintOfLike(statement.sql(), head) : null;
             if (complaint == null && emptiesMissingSequence(head)) {
                 return executeWithTextLimits(EMPTY_NO_SEQUENCE, head);
             }
@@ -261,7 +261,7 @@ final class StatementRunner implements AutoCloseable {
     private boolean emptiesMissingSequence(SqlHead head) throws SQLException {
         return head.verb().equals("DELETE")
                 && "sqlite_sequence".equalsIgnoreCase(head.table())
-                && rules.areAtLeast(4)
+                && rules.ignoresMissingSequenceTable()
                 && writer.number("SELECT count(*) FROM main.sqlite_schema WHERE name = 'sqlite_sequence'") == 0;
     }
 
@@ -282,7 +282,7 @@ final class StatementRunner implements AutoCloseable {
                 writer.execute("PRAGMA writable_schema = 0");
             }
         }
-        StatementResult complaint = rules.areAtLeast(4) && !(result instanceof StatementResult.Failed)
+        StatementResult complaint = rules.checksSchemaChanges() && !(result instanceof StatementResult.Failed)
                 ? schema.finish(statement.sql(), head)
                 : null;
         return complaint != null ? complaint : result;
@@ -374,7 +374,7 @@ final class StatementRunner implements AutoCloseable {
 
     private StatementResult run(PreparedStatement prepared, Statement statement, SqlHead head) throws SQLException {
         Parameters.bind(prepared, statement);
-        if (head.countsRows() && rules.areAtLeast(4)) {
+        if (head.countsRows() && rules.countsChangesInTriggers()) {
             counts.readyForTriggers();
         }
         budget.count(true);
@@ -398,7 +398,7 @@ final class StatementRunner implements AutoCloseable {
         }
         if (SqlErrors.isDeterministic(e)) {
             StatementResult.Failed failed = SqlErrors.failed(e);
-            return failed.message().equals("string or blob too big") && rules.areAtLeast(4)
+            return failed.message().equals("string or blob too big") && rules.namesValueLimitInErrors()
                     ? new StatementResult.Failed(failed.code(), failed.message() + " (valueBytes)")
                     : failed;
         }

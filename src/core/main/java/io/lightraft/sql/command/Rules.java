@@ -15,8 +15,83 @@ public record Rules(int version) {
      */
     public static final Rules NEWEST = new Rules(5);
 
-    public boolean areAtLeast(int wanted) {
+    private boolean areAtLeast(int wanted) {
         return version >= wanted;
+    }
+
+    /** Whether definitions with LIKE are refused, unless {@link #checksSchemaChanges} takes over. */
+    public boolean refusesLikeInSchema() {
+        return areAtLeast(2);
+    }
+
+    public boolean allowsLikeInSchema() {
+        return areAtLeast(4);
+    }
+
+    /** Whether definitions are checked before and after they run, for example for names of shadow tables. */
+    public boolean checksSchemaChanges() {
+        return areAtLeast(4);
+    }
+
+    public boolean watchesLargestRowid() {
+        return areAtLeast(4);
+    }
+
+    public boolean failsOnlyTheStatementOfAnExhaustedSequence() {
+        return areAtLeast(4);
+    }
+
+    public boolean blamesStatementsForFullTextErrors() {
+        return areAtLeast(4);
+    }
+
+    public boolean emulatesForeignKeysOff() {
+        return areAtLeast(4);
+    }
+
+    public boolean treatsLongPatternsAsHeavy() {
+        return areAtLeast(4);
+    }
+
+    public boolean limitsReturnedBytesPerStatement() {
+        return areAtLeast(4);
+    }
+
+    public boolean ignoresMissingSequenceTable() {
+        return areAtLeast(4);
+    }
+
+    public boolean countsChangesInTriggers() {
+        return areAtLeast(4);
+    }
+
+    public boolean namesValueLimitInErrors() {
+        return areAtLeast(4);
+    }
+
+    public boolean limitsDateFormats() {
+        return areAtLeast(4);
+    }
+
+    /** Whether there are vector functions, and others answer as in SQLite 3.55 rather than the release before. */
+    public boolean usesFunctionsOfSqlite355() {
+        return areAtLeast(4);
+    }
+
+    public boolean separatesRandomNumbers() {
+        return areAtLeast(4);
+    }
+
+    public boolean convertsRandomBlobLength() {
+        return areAtLeast(4);
+    }
+
+    public boolean refusesReleaseFunctionsInWrites() {
+        return areAtLeast(4);
+    }
+
+    public boolean storesShortLivedKeys() {
+        return areAtLeast(4);
     }
 
     /**

@@ -107,7 +107,7 @@ public final class DateFunctions implements AutoCloseable {
         if (arguments.size() < at) {
             return null;
         }
-        if (at > 0 && isLong(arguments.get(0)) && rules.areAtLeast(4)) {
+        if (at > 0 && isLong(arguments.get(0)) && rules.limitsDateFormats()) {
             throw org.sqlite.core.DB.newSQLException(SqlErrors.TOO_BIG, "string or blob too big");
         }
         if (arguments.size() == at) {

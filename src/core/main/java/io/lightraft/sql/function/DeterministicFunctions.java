@@ -27,7 +27,7 @@ public final class DeterministicFunctions implements AutoCloseable {
         dates = DateFunctions.ofWriter(writer, rules);
         NodeFunctions.replace(writer);
         TextFunctions.define(writer);
-        if (rules.areAtLeast(4)) {
+        if (rules.usesFunctionsOfSqlite355()) {
             VectorFunctions.define(writer);
         } else {
             PreviousSqliteFunctions.define(writer, builtIn);
@@ -51,7 +51,7 @@ public final class DeterministicFunctions implements AutoCloseable {
         // Each statement gets its own sequence, so its numbers don't depend on whether another statement was rerun.
         long start = seed + statementNumber * SplitMix64.GAMMA;
         // Before version 4 of the rules, one statement's second number was the next statement's first.
-        random = new SplitMix64(rules.areAtLeast(4) ? SplitMix64.mix(start) : start);
+        random = new SplitMix64(rules.separatesRandomNumbers() ? SplitMix64.mix(start) : start);
     }
 
     /** How often a function has asked for the current time. The planner does, if it has statistics of values. */
@@ -61,7 +61,7 @@ public final class DeterministicFunctions implements AutoCloseable {
 
     private byte[] randomBlob(OverridingFunction.Arguments arguments) throws SQLException {
         // Before version 4 of the rules, any text argument counted as 1.
-        boolean counts = rules.areAtLeast(4) || arguments.get(0) instanceof Number;
+        boolean counts = rules.convertsRandomBlobLength() || arguments.get(0) instanceof Number;
         long bytes = counts ? Math.max(1, arguments.integer(0)) : 1;
         if (bytes > maxBlobBytes) {
             throw org.sqlite.core.DB.newSQLException(SqlErrors.TOO_BIG, "string or blob too big");

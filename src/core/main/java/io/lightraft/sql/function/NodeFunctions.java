@@ -49,7 +49,7 @@ public final class NodeFunctions {
         onlyForReaders(writer, "sqlite_version", arguments -> writer.libversion());
         onlyForReaders(
                 writer, "total_changes", arguments -> writer.getDatabase().total_changes());
-        if (rules.areAtLeast(4)) {
+        if (rules.refusesReleaseFunctionsInWrites()) {
             for (String name : OF_THE_RELEASE) {
                 onlyForReaders(writer, name, arguments -> builtIn(name, arguments));
             }

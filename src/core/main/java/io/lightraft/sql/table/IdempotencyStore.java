@@ -118,7 +118,7 @@ public final class IdempotencyStore {
     }
 
     private static boolean hasShortLived(Connection connection) throws SQLException {
-        return new Rules(InternalTables.version(SqliteConnections.jdbc(connection))).areAtLeast(4);
+        return new Rules(InternalTables.version(SqliteConnections.jdbc(connection))).storesShortLivedKeys();
     }
 
     /** Returns the tables that may hold a key. New keys go into the first; any other dates from older rules. */
@@ -159,7 +159,7 @@ public final class IdempotencyStore {
     /** Finds the results of a key in a transaction's snapshot, where nothing expires. */
     public static @Nullable List<StatementResult> find(WriteConnection writer, IdempotencyKey key) throws SQLException {
         Rules rules = new Rules((int) writer.number("SELECT format_version FROM main._lightraft_state"));
-        return find(writer, key, rules.areAtLeast(4));
+        return find(writer, key, rules.storesShortLivedKeys());
     }
 
     private static @Nullable List<StatementResult> find(
