@@ -124,6 +124,10 @@ class ArchitectureTests {
             .definedBy(ROOT + "sql.function")
             .layer("connection")
             .definedBy(ROOT + "sql.connection")
+            .layer("guard")
+            .definedBy(ROOT + "sql.guard")
+            .layer("plan")
+            .definedBy(ROOT + "sql.plan")
             .layer("table")
             .definedBy(ROOT + "sql.table")
             .layer("apply")
@@ -150,14 +154,17 @@ class ArchitectureTests {
             .mayOnlyAccessLayers("command")
             .whereLayer("connection")
             .mayOnlyAccessLayers("command", "text", "function")
+            .whereLayer("guard")
+            .mayOnlyAccessLayers("command", "text", "function", "connection")
             .whereLayer("table")
             .mayOnlyAccessLayers("command", "connection")
             .whereLayer("apply")
-            .mayOnlyAccessLayers("command", "text", "function", "connection", "table")
+            .mayOnlyAccessLayers("command", "text", "function", "connection", "guard", "table")
             .whereLayer("rowid")
-            .mayOnlyAccessLayers("command", "text", "connection", "apply")
+            .mayOnlyAccessLayers("command", "text", "connection", "guard", "apply")
             .whereLayer("transaction")
-            .mayOnlyAccessLayers("command", "text", "connection", "table", "apply", "rowid", "latency", "activity");
+            .mayOnlyAccessLayers(
+                    "command", "text", "connection", "guard", "table", "apply", "rowid", "latency", "activity");
 
     /** A backup must be reachable without a node, for example after all nodes were lost. */
     @ArchTest

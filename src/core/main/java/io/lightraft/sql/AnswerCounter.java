@@ -4,6 +4,7 @@ import io.lightraft.sql.RequestLog.Outcome;
 import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.plan.StatementPlan;
 import java.io.IOException;
 
 /**
@@ -49,6 +50,13 @@ final class AnswerCounter extends ForwardingSink {
     /** Whether a statement failed with one of Lightraft's own errors, not one of SQLite's. */
     boolean hasOwnFailure() {
         return ownFailure;
+    }
+
+    /** Fails every statement before index {@code end} that has no answer yet. */
+    void failUpTo(int end, int code, String message) throws IOException {
+        while (next < end) {
+            failed(code, message);
+        }
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
+import io.lightraft.sql.PlanRunner.AfterFailure;
 import io.lightraft.sql.RequestLog.Outcome;
-import io.lightraft.sql.StatementPlan.Situation;
 import io.lightraft.sql.api.Description;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
@@ -13,6 +13,11 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.plan.ParsedRequest;
+import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.QueuedStatement;
+import io.lightraft.sql.plan.Situation;
+import io.lightraft.sql.plan.StatementPlan;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionLimits;
 import java.io.IOException;
@@ -122,7 +127,7 @@ public final class Database implements SqlEngine {
     private void runPlan(Session session, StatementPlan plan, ReadOptions options, ResultSink sink) throws IOException {
         requests.measure(session, plan.statements(), () -> {
             AnswerCounter answers = new AnswerCounter(sink, plan);
-            runner.runSteps(session, plan, options, answers);
+            runner.run(session, plan, AfterFailure.RETURN, options, answers);
             return answers.outcome();
         });
     }
@@ -150,7 +155,12 @@ public final class Database implements SqlEngine {
                         Situation now = runner.situation(reads.call(session, reading));
                         StatementPlan plan = StatementPlan.ofRequest(strings, options.atomic(), key, now);
                         AnswerCounter answers = new AnswerCounter(sink, plan);
-                        runner.runRequest(session, plan, options.atomic(), reading, answers);
+                        AfterFailure after = AfterFailure.NEXT_STRING;
+                        if (plan.isSingleStep()) {
+                            session.inheritRowid();
+                            after = options.atomic() ? AfterFailure.RETURN : AfterFailure.SKIP_ALL;
+                        }
+                        runner.run(session, plan, after, reading, answers);
                         return answers.outcome();
                     });
         } catch (ReplicaException.OutcomeUnknown e) {

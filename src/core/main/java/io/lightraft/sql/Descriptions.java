@@ -7,6 +7,7 @@ import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Parameters;
+import io.lightraft.sql.plan.ParsedStatement;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

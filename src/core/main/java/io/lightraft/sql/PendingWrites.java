@@ -5,6 +5,7 @@ import io.lightraft.node.api.ReadPoint.Pending;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.text.ChangedNames;
 import io.lightraft.sql.text.NameDependencies;

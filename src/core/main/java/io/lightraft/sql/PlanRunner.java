@@ -1,12 +1,15 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.StatementPlan.Situation;
-import io.lightraft.sql.StatementPlan.Step;
-import io.lightraft.sql.StatementPlan.StepKind;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.Situation;
+import io.lightraft.sql.plan.StatementPlan;
+import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.plan.StepKind;
+import io.lightraft.sql.plan.StepPlanner;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -36,78 +39,75 @@ final class PlanRunner {
         this.drops = drops;
     }
 
-    /** Runs a request that came with all its statements. Unless it is atomic, every string gets an answer. */
-    void runRequest(Session session, StatementPlan plan, boolean atomic, ReadOptions options, AnswerCounter answers)
-            throws IOException {
-        if (!plan.isSingleStep()) {
-            runStrings(session, plan, options, answers);
-            return;
-        }
-        session.inheritRowid();
-        runSteps(session, plan, options, answers);
-        while (!atomic && answers.next() < plan.size()) {
-            answers.failed(SqlErrors.NOT_DONE, NOT_RUN);
-        }
+    /** What becomes of the remaining statements when a failure stops a plan. */
+    enum AfterFailure {
+        /** They get no answer. */
+        RETURN,
+        /** They are answered as not run. */
+        SKIP_ALL,
+        /** The next SQL string runs, unless the failure is one of Lightraft's own or concerns a transaction. */
+        NEXT_STRING
     }
 
     /**
-     * Runs the statements that have no answer yet, each as if it was typed after the previous one was answered. Stops
-     * at a failure that skips other statements, that is one of Lightraft's own, or that ended a transaction.
+     * Runs the statements, each as if it was typed after the previous one was answered.
      *
      * @throws ReplicaException if the next statement was not run, or its outcome is unknown
      */
-    void runSteps(Session session, StatementPlan plan, ReadOptions options, AnswerCounter answers) throws IOException {
-        while (!plan.endsBefore(answers.next())) {
-            boolean wasOpen = session.isInTransaction();
-            session.createdRelations = wasOpen ? session.createdRelations : null;
-            RequestContext call = reads.call(session, options);
-            int begin = answers.next();
-            Step step = plan.next(begin, situation(call));
-            int end = begin + step.statements().size();
-            try {
-                runStep(call, step, answers);
-            } catch (ReplicaException.OutcomeUnknown | OutOfMemoryError e) {
-                if (plan.isSingleStep() || step.kind() == StepKind.SNAPSHOT || answers.next() >= end - 1) {
-                    throw e; // it concerns the whole request, or no write but one
-                }
-                String message = e instanceof OutOfMemoryError ? NO_MEMORY : String.valueOf(e.getMessage());
-                while (answers.next() < end) { // they were sent together, so none may be run again
-                    answers.failed(SqlErrors.OUTCOME_UNKNOWN, message);
-                }
-            }
-            OpenTransaction open = session.transaction;
-            boolean ended = open == null ? wasOpen : open.failure != null;
-            boolean leavesOut = plan.endOfLine(answers.last()) > answers.last() + 1;
-            if (plan.isSingleStep()
-                    ? answers.next() < end
-                    : answers.hasOwnFailure() || answers.lastFailed() && (leavesOut || ended)) {
-                return;
-            }
-        }
-    }
-
-    /**
-     * Runs each SQL string up to its first failure. That failure ends the whole request if it is one of Lightraft's
-     * own, or if the string belongs to a transaction.
-     */
-    private void runStrings(Session session, StatementPlan plan, ReadOptions options, AnswerCounter answers)
+    void run(Session session, StatementPlan plan, AfterFailure after, ReadOptions options, AnswerCounter answers)
             throws IOException {
-        while (answers.next() < plan.size()) {
+        StepPlanner planner = new StepPlanner(plan);
+        while (!plan.endsBefore(answers.next())) {
             try {
-                runSteps(session, plan, options, answers);
+                if (runNextStep(session, plan, planner, options, answers)) {
+                    continue;
+                }
             } catch (ReplicaException e) {
-                if (answers.next() == 0) {
-                    throw e; // nothing was done yet, so the request as a whole can say so
+                if (after != AfterFailure.NEXT_STRING || answers.next() == 0) {
+                    throw e; // the request as a whole reports it
                 }
                 answers.failed(
                         e instanceof ReplicaException.OutcomeUnknown ? SqlErrors.OUTCOME_UNKNOWN : SqlErrors.NOT_DONE,
                         String.valueOf(e.getMessage()));
             }
-            boolean within = session.isInTransaction() || plan.isMeantForTransaction(answers.last());
-            while ((within || answers.hasOwnFailure()) && answers.next() < plan.size()) {
-                answers.failed(SqlErrors.NOT_DONE, NOT_RUN + (within ? ", and with it the transaction" : ""));
+            if (after == AfterFailure.RETURN) {
+                return;
+            } else if (after == AfterFailure.SKIP_ALL) {
+                answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN);
+            } else if (session.isInTransaction() || plan.isMeantForTransaction(answers.last())) {
+                answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN + ", and with it the transaction");
+            } else if (answers.hasOwnFailure()) {
+                answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN);
             }
         }
+    }
+
+    /** Returns false after a failure that skips other statements, is one of Lightraft's own, or ended a transaction. */
+    private boolean runNextStep(
+            Session session, StatementPlan plan, StepPlanner planner, ReadOptions options, AnswerCounter answers)
+            throws IOException {
+        boolean wasOpen = session.isInTransaction();
+        session.createdRelations = wasOpen ? session.createdRelations : null;
+        RequestContext call = reads.call(session, options);
+        int begin = answers.next();
+        Step step = planner.next(begin, situation(call));
+        int end = begin + step.statements().size();
+        try {
+            runStep(call, step, answers);
+        } catch (ReplicaException.OutcomeUnknown | OutOfMemoryError e) {
+            if (plan.isSingleStep() || step.kind() == StepKind.SNAPSHOT || answers.next() >= end - 1) {
+                throw e; // it concerns the whole request, or no write but one
+            }
+            String message = e instanceof OutOfMemoryError ? NO_MEMORY : String.valueOf(e.getMessage());
+            // They were sent together, so none may be run again.
+            answers.failUpTo(end, SqlErrors.OUTCOME_UNKNOWN, message);
+        }
+        OpenTransaction open = session.transaction;
+        boolean ended = open == null ? wasOpen : open.failure != null;
+        boolean leavesOut = plan.endOfLine(answers.last()) > answers.last() + 1;
+        return plan.isSingleStep()
+                ? answers.next() >= end
+                : !answers.hasOwnFailure() && !(answers.lastFailed() && (leavesOut || ended));
     }
 
     Situation situation(RequestContext call) {

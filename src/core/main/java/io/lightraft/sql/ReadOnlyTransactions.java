@@ -1,10 +1,11 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.Replicator;
-import io.lightraft.sql.StatementPlan.Step;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.lightraft.sql;
 
-import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.plan.StatementPlan;
 
 /**
  * The idempotency key of a session's current request. It belongs to the request's first write or COMMIT, which is done
@@ -20,7 +20,7 @@ final class RequestKey {
     /** Takes the key for a COMMIT. */
     String take() {
         if (taken) {
-            throw notOneWrite();
+            throw StatementPlan.notOneWrite();
         }
         taken = true;
         return text;
@@ -29,11 +29,5 @@ final class RequestKey {
     /** Takes the key for a write outside of a transaction. */
     WriteOptions take(boolean atomic, ReadOptions options) {
         return new WriteOptions(atomic, options.timeout(), options.endsWork(), take());
-    }
-
-    static ReplicaException.Rejected notOneWrite() {
-        return new ReplicaException.Rejected(
-                "with an Idempotency-Key, a request has to be one write: a statement, or a batch that is a transaction."
-                        + " This statement was not run; send it without the key, or by itself.");
     }
 }

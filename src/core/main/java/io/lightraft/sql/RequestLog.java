@@ -6,6 +6,7 @@ import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.latency.Latencies;
 import io.lightraft.sql.latency.SlowStatements;
+import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;

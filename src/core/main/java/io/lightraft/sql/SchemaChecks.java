@@ -1,7 +1,8 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.apply.ShadowTables;
+import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.QuerySize;
 import io.lightraft.sql.text.QuerySize.Relation;
 import io.lightraft.sql.text.RelationSizes;

@@ -8,6 +8,7 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.transaction.TransactionClient;

@@ -1,13 +1,14 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.StatementPlan.Step;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.text.TransactionControl.Kind;

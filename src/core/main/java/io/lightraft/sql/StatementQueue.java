@@ -3,6 +3,8 @@ package io.lightraft.sql;
 import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.plan.QueuedStatement;
+import io.lightraft.sql.plan.StepPlanner;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -36,7 +38,7 @@ public final class StatementQueue {
     public void add(QueuedStatement statement) throws IOException {
         waiting.add(statement);
         length += statement.parsed().text().sql().length();
-        if (StatementPlan.isFull(waiting.size(), length)) {
+        if (StepPlanner.isFull(waiting.size(), length)) {
             flush();
         }
     }

@@ -5,6 +5,7 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.plan.ParsedStatement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -1,7 +1,6 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.Replicator;
-import io.lightraft.sql.StatementPlan.Step;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
@@ -9,6 +8,9 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.StatementPlan;
+import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.text.SqlText.Kind;
 import java.io.IOException;
@@ -50,7 +52,7 @@ final class Writes {
      */
     void write(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         if (call.session().key != null && step.key() == null) {
-            throw RequestKey.notOneWrite(); // as in COMMIT; INSERT …, where the key is not for the INSERT
+            throw StatementPlan.notOneWrite(); // as in COMMIT; INSERT …, where the key is not for the INSERT
         }
         List<StatementResult> results = results(call, step);
         boolean again = undidAll(results)

@@ -8,6 +8,7 @@ import io.lightraft.sql.apply.PlainSqlite;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.StatementScanner;
 import java.io.IOException;
 import java.nio.file.Files;

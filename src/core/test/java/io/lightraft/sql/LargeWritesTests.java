@@ -10,6 +10,7 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.plan.ParsedStatement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

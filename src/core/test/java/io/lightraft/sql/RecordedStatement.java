@@ -1,11 +1,13 @@
 package io.lightraft.sql;
 
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.QueuedStatement;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A queued statement that records its answer. */
-class RecordedStatement extends RecordingSink implements QueuedStatement {
+public class RecordedStatement extends RecordingSink implements QueuedStatement {
 
     private final ParsedStatement parsed;
     private final Dependency dependency;
@@ -15,12 +17,12 @@ class RecordedStatement extends RecordingSink implements QueuedStatement {
         this.dependency = dependency;
     }
 
-    RecordedStatement(String sql, Dependency dependency) {
+    public RecordedStatement(String sql, Dependency dependency) {
         this(ParsedStatement.parse(Statement.of(sql)).get(0), dependency);
     }
 
     /** Queues lines of statements, in which each statement needs the success of the one before. */
-    static List<QueuedStatement> ofLines(List<List<ParsedStatement>> lines) {
+    public static List<QueuedStatement> ofLines(List<List<ParsedStatement>> lines) {
         List<QueuedStatement> queue = new ArrayList<>();
         for (List<ParsedStatement> line : lines) {
             for (int i = 0; i < line.size(); i++) {

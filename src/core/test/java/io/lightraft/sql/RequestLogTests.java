@@ -8,6 +8,7 @@ import io.lightraft.sql.RequestLog.Purpose;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.plan.ParsedStatement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

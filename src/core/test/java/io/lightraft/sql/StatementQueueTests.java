@@ -1,13 +1,14 @@
 package io.lightraft.sql;
 
-import static io.lightraft.sql.QueuedStatement.Dependency.ANSWER;
-import static io.lightraft.sql.QueuedStatement.Dependency.NONE;
-import static io.lightraft.sql.QueuedStatement.Dependency.SUCCESS;
+import static io.lightraft.sql.plan.QueuedStatement.Dependency.ANSWER;
+import static io.lightraft.sql.plan.QueuedStatement.Dependency.NONE;
+import static io.lightraft.sql.plan.QueuedStatement.Dependency.SUCCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.plan.QueuedStatement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

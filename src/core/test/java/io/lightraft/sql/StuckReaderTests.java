@@ -7,7 +7,7 @@ import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.connection.QueryMemory;
+import io.lightraft.sql.guard.QueryMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.transaction.TransactionLimits;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.lightraft.backup.dump;
 
-import io.lightraft.sql.apply.Rowids;
-import io.lightraft.sql.apply.ShadowTables;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;

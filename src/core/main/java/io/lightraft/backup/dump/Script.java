@@ -1,8 +1,8 @@
 package io.lightraft.backup.dump;
 
 import io.lightraft.sql.api.SqlFailure;
-import io.lightraft.sql.apply.ShadowTables;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;

@@ -1,7 +1,5 @@
 package io.lightraft.backup.dump;
 
-import io.lightraft.sql.ParsedStatement;
-import io.lightraft.sql.QueuedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.StatementQueue;
@@ -11,6 +9,8 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.QueuedStatement;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;

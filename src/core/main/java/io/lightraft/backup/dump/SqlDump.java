@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.apply.Rowids;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.connection.ViewColumns;
+import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.StatementScanner;
 import io.lightraft.sql.text.Token;

@@ -2,12 +2,12 @@ package io.lightraft.server.hrana;
 
 import io.lightraft.server.hrana.request.Batch;
 import io.lightraft.server.hrana.request.Condition;
-import io.lightraft.sql.ParsedStatement;
-import io.lightraft.sql.QueuedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.StatementQueue;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.QueuedStatement;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.TransactionControl.Kind;
 import java.io.IOException;

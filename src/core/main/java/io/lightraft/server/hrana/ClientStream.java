@@ -2,7 +2,6 @@ package io.lightraft.server.hrana;
 
 import io.lightraft.server.hrana.request.Batch;
 import io.lightraft.server.hrana.request.Stmt;
-import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.Description;
@@ -10,6 +9,7 @@ import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,8 +1,6 @@
 package io.lightraft.server.http;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.ParsedRequest;
-import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.ForwardingSink;
@@ -10,6 +8,8 @@ import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.plan.ParsedRequest;
+import io.lightraft.sql.plan.ParsedStatement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

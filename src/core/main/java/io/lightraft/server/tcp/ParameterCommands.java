@@ -1,13 +1,13 @@
 package io.lightraft.server.tcp;
 
 import io.lightraft.server.tcp.table.TableWriter;
-import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.Parameters;
+import io.lightraft.sql.plan.ParsedStatement;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayList;

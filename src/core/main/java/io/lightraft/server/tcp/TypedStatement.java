@@ -1,7 +1,7 @@
 package io.lightraft.server.tcp;
 
-import io.lightraft.sql.ParsedStatement;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.SqlText;
 import java.util.List;
 

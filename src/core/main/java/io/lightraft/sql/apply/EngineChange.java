@@ -8,6 +8,7 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;

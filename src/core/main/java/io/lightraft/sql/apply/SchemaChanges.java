@@ -5,6 +5,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.LikeInSchema;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;

@@ -12,9 +12,6 @@ import org.sqlite.core.DB;
  */
 final class SessionCounts {
 
-    /** The temporary table whose rows set last_insert_rowid(). */
-    static final String ROWID_TABLE = "_lightraft_rowid";
-
     private static final String ASKED_IN_SCHEMA =
             "SELECT EXISTS(SELECT 1 FROM main.sqlite_schema WHERE instr(lower(sql),"
                     + " 'changes') UNION ALL SELECT 1 FROM temp.sqlite_schema WHERE instr(lower(sql), 'changes'))";

@@ -9,7 +9,6 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Directories;
-import io.lightraft.sql.connection.LongTexts;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.connection.ViewColumns;
@@ -18,6 +17,9 @@ import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.NodeFunctions;
 import io.lightraft.sql.function.OverridingFunction;
 import io.lightraft.sql.function.StepBudget;
+import io.lightraft.sql.guard.LargestRowid;
+import io.lightraft.sql.guard.LongTexts;
+import io.lightraft.sql.guard.OlderRowidCheck;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.VirtualTableRow;
@@ -431,7 +433,8 @@ final class StatementRunner implements AutoCloseable {
         if (head != READ) {
             counts.succeeded(head.countsRows());
         }
-        String complaint = largest == null ? OlderRowidCheck.complaint(writer, counts, head, statement) : null;
+        StatementResult.Changed changed = new StatementResult.Changed(counts.rowsAffected(), counts.rowid());
+        String complaint = largest == null ? OlderRowidCheck.complaint(writer, changed, head, statement) : null;
         if (complaint != null) {
             return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
         }
@@ -439,7 +442,7 @@ final class StatementRunner implements AutoCloseable {
         boolean answers = !cursor.columns().isEmpty() && !head.changesSchema();
         return answers
                 ? new StatementResult.Rows(cursor.columns(), rows, counts.rowsAffected(), counts.rowid())
-                : new StatementResult.Changed(counts.rowsAffected(), counts.rowid());
+                : changed;
     }
 
     /** Releases this runner's resources, but leaves the writer open. */

@@ -1,6 +1,6 @@
 package io.lightraft.sql.rowid;
 
-import io.lightraft.sql.apply.Rowids;
+import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;

@@ -1,7 +1,7 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.sql.connection.ClusterLimits;
-import io.lightraft.sql.connection.QueryMemory;
+import io.lightraft.sql.guard.QueryMemory;
 import io.lightraft.sql.text.AsciiCase;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,6 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.sql.apply.CommandExecutor;
-import io.lightraft.sql.apply.ShadowTables;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
@@ -10,11 +9,12 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
-import io.lightraft.sql.connection.QueryCosts;
-import io.lightraft.sql.connection.QueryMemory;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
+import io.lightraft.sql.guard.QueryCosts;
+import io.lightraft.sql.guard.QueryMemory;
+import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.rowid.RowidInserts;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.text.QueryCost;

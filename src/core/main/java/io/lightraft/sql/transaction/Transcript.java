@@ -1,7 +1,6 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
-import io.lightraft.sql.apply.ShadowTables;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -12,6 +11,7 @@ import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.rowid.RowidInserts;
 import io.lightraft.sql.rowid.TransactionRowids;
 import io.lightraft.sql.table.RunningHash;

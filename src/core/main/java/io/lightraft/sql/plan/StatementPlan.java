@@ -1,16 +1,13 @@
-package io.lightraft.sql;
+package io.lightraft.sql.plan;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.QueuedStatement.Dependency;
-import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.plan.QueuedStatement.Dependency;
 import io.lightraft.sql.text.Savepoints;
-import io.lightraft.sql.text.SqlLexer;
-import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
@@ -18,77 +15,16 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which statements of a client run together, and how. It yields one step at a time, as each step depends on
- * how the earlier ones ended:
+ * The statements that a client has sent, and how they depend on each other. {@link StepPlanner} divides them into steps.
  *
- * <pre>
- * ENTRY        INSERT, UPDATE, …                  an entry of the log
- *              BEGIN, INSERT, SELECT, …, COMMIT   an entry too, which the first failure undoes
- * SNAPSHOT     BEGIN, SELECT, …, COMMIT           read on this node, in one snapshot
- * TRANSACTION  INSERT, SELECT, … after a BEGIN    a request to the leader, where the transaction runs
- * ALONE        anything else
- * </pre>
- *
- * Each statement is answered as if it was sent alone, after the previous one was answered. A <em>line</em> is a run of
+ * <p>Each statement is answered as if it was sent alone, after the previous one was answered. A <em>line</em> is a run of
  * statements in which each needs the success of the one before: a line typed into nc, the chained steps of a Hrana
  * batch, the statements of one SQL string.
  */
-final class StatementPlan {
-
-    private static final int MAX_TOGETHER = 1_000;
-
-    enum StepKind {
-        ENTRY,
-        SNAPSHOT,
-        TRANSACTION,
-        ALONE
-    }
-
-    /**
-     * Statements that run together.
-     *
-     * @param mode what the failure of one statement means for the others
-     * @param key identifies the write if it is sent again; null for none
-     */
-    record Step(
-            StepKind kind,
-            Mode mode,
-            List<ParsedStatement> statements,
-            @Nullable IdempotencyKey key) {
-
-        Step(StepKind kind, Mode mode, List<ParsedStatement> statements) {
-            this(kind, mode, statements, null);
-        }
-
-        /** Whether the step is a whole transaction, from BEGIN to COMMIT. */
-        boolean isWholeTransaction() {
-            return mode == Mode.ATOMIC && statements.get(0).control().isBegin();
-        }
-
-        /** Returns a step for a range of these statements, to be run the same way. */
-        Step part(int begin, int end) {
-            return new Step(kind, mode, statements.subList(begin, end), key);
-        }
-    }
-
-    /** The state of the session and the schema before a step. */
-    interface Situation {
-
-        boolean isInTransaction();
-
-        boolean mayWrite();
-
-        /** Checks a statement against the schema. Returns it unchanged, or a refused copy with the reason. */
-        ParsedStatement checked(ParsedStatement statement) throws IOException;
-
-        /** Whether a write needs a log entry to itself. Never true within a transaction. */
-        boolean isEntryOfItsOwn(ParsedStatement statement);
-    }
+public final class StatementPlan {
 
     private final List<ParsedStatement> statements = new ArrayList<>();
     /** The same statements as their queue has them; empty if they came another way. */
@@ -101,15 +37,16 @@ final class StatementPlan {
     private final BitSet strings;
 
     /** How all statements run, if that is known from the start. Settings before a write still run alone. */
-    private @Nullable StepKind singleStep;
+    @Nullable
+    StepKind singleStep;
 
     /** Whether the plan has the client's whole request, so that no related statements can follow. */
-    private boolean completeRequest;
+    boolean completeRequest;
 
-    private Mode mode = Mode.EACH;
-    private @Nullable IdempotencyKey key;
-    /** How many separate writes the request's settings have split it into so far. Each write has its own key. */
-    private int writes;
+    Mode mode = Mode.EACH;
+
+    @Nullable
+    IdempotencyKey key;
 
     private StatementPlan(List<List<ParsedStatement>> given) {
         for (List<ParsedStatement> line : given) {
@@ -120,7 +57,7 @@ final class StatementPlan {
     }
 
     /** Plans the head of a session's queue, up to the first statement that has to wait for an answer. */
-    static StatementPlan ofQueue(Collection<QueuedStatement> queue, ClusterLimits limits) {
+    public static StatementPlan ofQueue(Collection<QueuedStatement> queue, ClusterLimits limits) {
         StatementPlan plan = new StatementPlan(List.of());
         for (QueuedStatement queued : queue) {
             if (plan.size() > 0) {
@@ -139,12 +76,12 @@ final class StatementPlan {
     }
 
     /** Plans the statements of one SQL string. */
-    static StatementPlan ofString(List<ParsedStatement> string) {
+    public static StatementPlan ofString(List<ParsedStatement> string) {
         return new StatementPlan(List.of(string));
     }
 
     /** Plans statements that are all read in one snapshot. */
-    static StatementPlan ofQuery(List<List<ParsedStatement>> strings) {
+    public static StatementPlan ofQuery(List<List<ParsedStatement>> strings) {
         StatementPlan plan = new StatementPlan(strings);
         plan.singleStep = StepKind.SNAPSHOT;
         return plan;
@@ -158,7 +95,7 @@ final class StatementPlan {
      * @param key identifies the request if it is sent again, and also requires one write; null for none
      * @throws ReplicaException.Rejected if the request has a key but can't be one write
      */
-    static StatementPlan ofRequest(
+    public static StatementPlan ofRequest(
             List<List<ParsedStatement>> strings, boolean atomic, @Nullable IdempotencyKey key, Situation now)
             throws IOException {
         StatementPlan plan = new StatementPlan(strings);
@@ -201,7 +138,7 @@ final class StatementPlan {
         return refused == null ? plan : ofString(List.of(refused));
     }
 
-    private static List<ParsedStatement> checked(List<ParsedStatement> statements, Situation now) throws IOException {
+    static List<ParsedStatement> checked(List<ParsedStatement> statements, Situation now) throws IOException {
         List<ParsedStatement> checked = new ArrayList<>();
         for (ParsedStatement statement : statements) {
             checked.add(now.checked(statement));
@@ -248,25 +185,17 @@ final class StatementPlan {
     }
 
     /**
-     * Whether no more should be added to this many statements, with this many characters in all. It limits what is
-     * gathered for speed, not what must run as one: a whole transaction, or a request that is one write.
-     */
-    static boolean isFull(int count, int length) {
-        return count >= MAX_TOGETHER || length >= Command.PART_BYTES;
-    }
-
-    /**
      * Returns what an idempotency key stands for, in the plan of a queue: the only statement, or those
      * between BEGIN and COMMIT.
      *
      * @throws ReplicaException.Rejected if the plan is neither
      */
-    ParsedRequest oneWrite() {
+    public ParsedRequest oneWrite() {
         boolean transaction = size() > 2
                 && statements.get(0).control().isBegin()
                 && statements.get(size() - 1).control().kind() == TransactionControl.Kind.COMMIT;
         if (size() > 1 && !transaction) {
-            throw RequestKey.notOneWrite();
+            throw notOneWrite();
         }
         int begin = transaction ? 1 : 0;
         int end = size() - begin;
@@ -275,46 +204,46 @@ final class StatementPlan {
                 statements.subList(begin, end));
     }
 
-    int size() {
+    public int size() {
         return statements.size();
     }
 
-    List<ParsedStatement> statements() {
+    public List<ParsedStatement> statements() {
         return statements;
     }
 
     /** Whether the whole plan is meant to run as one write or in one snapshot, rather than string by string. */
-    boolean isSingleStep() {
+    public boolean isSingleStep() {
         return singleStep != null;
     }
 
     /** Whether no step may begin here: at the end, or where a queued statement must now wait, as during a shutdown. */
-    boolean endsBefore(int statement) {
+    public boolean endsBefore(int statement) {
         return statement >= size()
                 || statement > 0 && !queued.isEmpty() && queued.get(statement).dependency() == Dependency.ANSWER;
     }
 
     /** Whether the statement is the only one in its string. */
-    private boolean isString(int statement) {
+    boolean isString(int statement) {
         return strings.get(statement) && (statement == 0 || strings.get(statement - 1));
     }
 
-    private boolean isSetting(int statement) {
-        return statements.get(statement).kind() == Kind.SETTING;
-    }
-
     /** Whether the statement is the last of its string, so that its answer stands for the string. */
-    boolean answersString(int statement) {
+    public boolean answersString(int statement) {
         return strings.get(statement);
     }
 
+    boolean endsLine(int statement) {
+        return lines.get(statement);
+    }
+
     /** The index after the last statement of the same string. */
-    int endOfString(int statement) {
+    public int endOfString(int statement) {
         return strings.nextSetBit(statement) + 1;
     }
 
     /** The index after the last statement of the same line. */
-    int endOfLine(int statement) {
+    public int endOfLine(int statement) {
         return lines.nextSetBit(statement) + 1;
     }
 
@@ -322,7 +251,7 @@ final class StatementPlan {
      * Whether the strings after this statement's string were meant for the same transaction. If so, a failure must skip
      * them too.
      */
-    boolean isMeantForTransaction(int statement) {
+    public boolean isMeantForTransaction(int statement) {
         int begin = lines.previousSetBit(statement - 1) + 1;
         return endOfString(begin) < endOfLine(begin) || leavesTransactionOpen(endOfLine(begin));
     }
@@ -334,131 +263,9 @@ final class StatementPlan {
         return !open.isEmpty();
     }
 
-    /**
-     * Returns the next step. Each depends on how the earlier ones ended.
-     *
-     * @param at how many statements have been answered
-     */
-    Step next(int at, Situation now) throws IOException {
-        if (singleStep == StepKind.SNAPSHOT) {
-            return new Step(singleStep, mode, checked(statements, now));
-        }
-        if (now.isInTransaction()) {
-            return neighbours(at, now);
-        }
-        if (singleStep == StepKind.ENTRY && now.mayWrite() && !isSetting(at)) {
-            int end = at + 1;
-            while (end < size() && (mode == Mode.ATOMIC || !isSetting(end))) {
-                end++;
-            }
-            return new Step(singleStep, mode, statements.subList(at, end), key == null ? null : key.numbered(writes++));
-        }
-        List<ParsedStatement> line = statements.subList(at, endOfLine(at));
-        if (now.mayWrite()
-                && !strings.get(at)
-                && line.stream().anyMatch(statement -> statement.kind() == Kind.TEMPORARY)
-                && checked(line, now).stream().allMatch(ParsedStatement::fitsEntry)) {
-            return new Step(
-                    StepKind.ENTRY, Mode.UNTIL_FAILURE, line); // its temporary objects last as long as the entry
-        }
-        Step together = statements.get(at).kind() == Kind.TEMPORARY
-                ? withTemporary(at, now)
-                : line.get(0).control().isBegin() ? wholeTransaction(line, now) : null;
-        return together != null ? together : neighbours(at, now);
-    }
-
-    /**
-     * Returns one entry from the creation of a temporary object to the last statement that names it, or null if that is
-     * not possible. The object lasts only as long as its entry. A string may have settings before and after this range,
-     * as migrations do that keep rows in a temporary table.
-     */
-    private @Nullable Step withTemporary(int at, Situation now) throws IOException {
-        boolean single = isString(at);
-        int limit = single ? endOfSingles(at) : endOfLine(at);
-        Set<String> temporary = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        int end = at;
-        for (int i = at; i < limit; i++) {
-            SqlText text = statements.get(i).text();
-            if (text.kind() == Kind.TEMPORARY) {
-                temporary.add(String.valueOf(text.head().table()));
-                end = text.head().word().equals("TRIGGER") ? limit : end; // a trigger fires without being named
-            }
-            boolean names = SqlLexer.tokens(text.sql()).stream().anyMatch(token -> temporary.contains(token.text()));
-            end = names ? Math.max(end, i + 1) : end;
-        }
-        List<ParsedStatement> together = statements.subList(at, end);
-        return now.mayWrite()
-                        && end > (single ? at + 1 : at)
-                        && checked(together, now).stream().allMatch(ParsedStatement::fitsEntry)
-                ? new Step(StepKind.ENTRY, single ? Mode.EACH : Mode.UNTIL_FAILURE, together)
-                : null;
-    }
-
-    /**
-     * The index after the run of single-statement strings that starts here. The run is empty unless the request arrived
-     * at once, because a session can't rely on which lines arrive together.
-     */
-    private int endOfSingles(int at) {
-        int end = at;
-        while (completeRequest && end < size() && isString(end)) {
-            end++;
-        }
-        return end;
-    }
-
-    private static @Nullable Step wholeTransaction(List<ParsedStatement> line, Situation now) throws IOException {
-        boolean reads = true;
-        boolean fits = now.mayWrite() && line.get(0).control().kind() != TransactionControl.Kind.BEGIN_READONLY;
-        for (int i = 1; i < line.size() && (reads || fits); i++) {
-            ParsedStatement statement = now.checked(line.get(i));
-            if (statement.control().kind() == TransactionControl.Kind.COMMIT && i > 1) {
-                return new Step(reads ? StepKind.SNAPSHOT : StepKind.ENTRY, Mode.ATOMIC, line.subList(0, i + 1));
-            }
-            reads &= statement.onlyReads();
-            fits &= statement.fitsEntry();
-        }
-        return null;
-    }
-
-    /**
-     * Returns a step with the next statement and those that can run with it: the rest of its line, or further lines of
-     * one statement each.
-     */
-    private Step neighbours(int at, Situation now) throws IOException {
-        ParsedStatement first = now.checked(statements.get(at));
-        Step alone = new Step(StepKind.ALONE, Mode.EACH, List.of(first));
-        if (!goesWithOthers(first, now)) {
-            return alone;
-        }
-        boolean sameLine = !lines.get(at);
-        int end = at + 1;
-        int length = first.text().sql().length();
-        while (end < size()
-                && !isFull(end - at, length)
-                && lines.get(end - 1) != sameLine
-                && (sameLine || lines.get(end))
-                && !runsAlone(statements.get(end - 1), now)
-                && !runsAlone(statements.get(end), now)
-                && goesWithOthers(now.checked(statements.get(end)), now)) {
-            length += statements.get(end++).text().sql().length();
-        }
-        if (end == at + 1 && first.kind() == Kind.NOTHING) {
-            return alone;
-        }
-        return new Step(
-                now.isInTransaction() ? StepKind.TRANSACTION : StepKind.ENTRY,
-                sameLine && end > at + 1 ? Mode.UNTIL_FAILURE : Mode.EACH,
-                statements.subList(at, end));
-    }
-
-    private static boolean runsAlone(ParsedStatement statement, Situation now) {
-        return now.isInTransaction() ? statement.locks() : now.isEntryOfItsOwn(statement);
-    }
-
-    private static boolean goesWithOthers(ParsedStatement statement, Situation now) {
-        return now.isInTransaction()
-                ? statement.onlyReads() && (!statement.locks() || now.mayWrite())
-                        || statement.fitsEntry() && now.mayWrite()
-                : statement.kind() == Kind.WRITE && now.mayWrite();
+    public static ReplicaException.Rejected notOneWrite() {
+        return new ReplicaException.Rejected(
+                "with an Idempotency-Key, a request has to be one write: a statement, or a batch that is a transaction."
+                        + " This statement was not run; send it without the key, or by itself.");
     }
 }

@@ -1,4 +1,4 @@
-package io.lightraft.sql;
+package io.lightraft.sql.plan;
 
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Statement;

@@ -1,4 +1,4 @@
-package io.lightraft.sql;
+package io.lightraft.sql.plan;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Settings;
@@ -52,7 +52,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
      *
      * @throws ReplicaException.Rejected if the text or a value can't be stored as UTF-8
      */
-    ParsedStatement within(ClusterLimits limits) {
+    public ParsedStatement within(ClusterLimits limits) {
         int longest = limits.maxStatementBytes();
         int length = length(text.sql());
         int longestValue = 0;
@@ -71,7 +71,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
     }
 
     /** Returns a copy that Lightraft refuses to run, although SQLite would run it. */
-    ParsedStatement refused(String why) {
+    public ParsedStatement refused(String why) {
         return refused(SqlErrors.REFUSED, why);
     }
 
@@ -110,12 +110,12 @@ public record ParsedStatement(Statement statement, SqlText text) {
         return text.lock() != LockingClause.Lock.NONE;
     }
 
-    boolean dropsTable() {
+    public boolean dropsTable() {
         return text.head().verb().equals("DROP") && text.head().word().equals("TABLE");
     }
 
     /** Whether the statement can share a log entry, and so one SQLite transaction, with other statements. */
-    boolean fitsEntry() {
+    public boolean fitsEntry() {
         return switch (kind()) {
             case WRITE, TEMPORARY, READ, NOTHING -> true;
             case LOCAL_READ, SETTING, CONTROL, REFUSED -> false;
@@ -139,7 +139,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
      * Returns the statement to give to SQLite. A PRAGMA that reads a setting becomes a SELECT of the session's value: a
      * connection doesn't get all settings, and doesn't get foreign_keys within a transaction.
      */
-    Statement forSqlite(Settings ofSession) {
+    public Statement forSqlite(Settings ofSession) {
         String sql = statement.sql();
         Setting setting = sql.startsWith(PRAGMA) ? Setting.of(sql.substring(PRAGMA.length())) : null;
         return setting == null || setting == Setting.CASE_SENSITIVE_LIKE // SQLite doesn't report this one either
@@ -151,7 +151,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
      * Returns the statement to put in a log entry. One that only tunes a connection becomes a no-op, as it must not
      * reach the nodes' connections.
      */
-    Statement forEntry(Settings ofSession) {
+    public Statement forEntry(Settings ofSession) {
         return kind() == Kind.NOTHING ? Statement.of("SELECT 1 WHERE 0") : forSqlite(ofSession);
     }
 }

@@ -1,16 +1,15 @@
-package io.lightraft.sql;
+package io.lightraft.sql.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.QueuedStatement.Dependency;
-import io.lightraft.sql.StatementPlan.Situation;
-import io.lightraft.sql.StatementPlan.Step;
+import io.lightraft.sql.RecordedStatement;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.plan.QueuedStatement.Dependency;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -103,8 +102,9 @@ class StatementPlanTests {
     private static String steps(StatementPlan plan, Success session) throws IOException {
         List<String> steps = new ArrayList<>();
         int at = 0;
+        StepPlanner planner = new StepPlanner(plan);
         while (at < plan.size()) {
-            Step step = plan.next(at, session);
+            Step step = planner.next(at, session);
             String mode = step.mode() == Mode.EACH ? "" : step.mode() == Mode.ATOMIC ? "**" : "*";
             steps.add(step.kind().name().toLowerCase(Locale.ROOT) + " "
                     + step.statements().size() + mode);
@@ -242,9 +242,10 @@ class StatementPlanTests {
     void eachEntryOfARequestHasAKeyOfItsOwn() throws IOException {
         Success session = new Success();
         StatementPlan plan = StatementPlan.ofRequest(lines("insert | setting | insert"), false, KEY, session);
-        assertThat(plan.next(0, session).key()).isEqualTo(KEY);
-        assertThat(plan.next(1, session).key()).isNull();
-        assertThat(plan.next(2, session).key()).isEqualTo(KEY.numbered(1));
+        StepPlanner planner = new StepPlanner(plan);
+        assertThat(planner.next(0, session).key()).isEqualTo(KEY);
+        assertThat(planner.next(1, session).key()).isNull();
+        assertThat(planner.next(2, session).key()).isEqualTo(KEY.numbered(1));
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.guard;
 
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
@@ -9,7 +10,7 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** What {@link LargestRowid} is before version 4 of the rules: a look at the one table that a statement names. */
-final class OlderRowidCheck {
+public final class OlderRowidCheck {
 
     private static final String DEFINITION =
             "SELECT sql FROM main.sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
@@ -17,13 +18,14 @@ final class OlderRowidCheck {
     private OlderRowidCheck() {}
 
     /** Checks a statement that has just succeeded. Returns an error message if it must be undone, or else null. */
-    static @Nullable String complaint(WriteConnection writer, SessionCounts counts, SqlHead head, Statement statement)
+    public static @Nullable String complaint(
+            WriteConnection writer, StatementResult.Changed counts, SqlHead head, Statement statement)
             throws SQLException {
         String table = head.table();
         if (table == null || !head.countsRows() || counts.rowsAffected() == 0) {
             return null;
         }
-        boolean suspect = counts.rowid() == Long.MAX_VALUE
+        boolean suspect = counts.lastInsertRowid() == Long.MAX_VALUE
                 || counts.rowsAffected() > 1
                 || statement.positional().contains(Long.MAX_VALUE)
                 || statement.named().containsValue(Long.MAX_VALUE)

@@ -1,7 +1,8 @@
-package io.lightraft.sql.connection;
+package io.lightraft.sql.guard;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.ClusterLimits;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

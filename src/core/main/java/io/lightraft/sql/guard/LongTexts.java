@@ -1,4 +1,4 @@
-package io.lightraft.sql.connection;
+package io.lightraft.sql.guard;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;

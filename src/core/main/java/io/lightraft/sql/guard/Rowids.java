@@ -1,4 +1,4 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.guard;
 
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.text.SqlLexer;

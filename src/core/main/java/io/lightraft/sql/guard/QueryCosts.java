@@ -1,4 +1,4 @@
-package io.lightraft.sql.connection;
+package io.lightraft.sql.guard;
 
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.QueryCost;

@@ -1,4 +1,4 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.guard;
 
 import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.text.SqlHead;
@@ -93,7 +93,7 @@ public final class ShadowTables {
      *
      * @return an error message if an existing index or trigger touches its shadow tables, or else null
      */
-    static @Nullable String complaintOfNew(Connection connection, String table) throws SQLException {
+    public static @Nullable String complaintOfNew(Connection connection, String table) throws SQLException {
         Set<String> shadows = names(connection);
         shadows.removeIf(name -> !name.regionMatches(true, 0, table + "_", 0, table.length() + 1));
         if (shadows.isEmpty()) {

@@ -1,4 +1,4 @@
-package io.lightraft.sql.apply;
+package io.lightraft.sql.guard;
 
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Statement;
@@ -26,7 +26,10 @@ import org.sqlite.SQLiteUpdateListener;
  * it, and even if it is gone again when the statement ends. That costs 0.7 microseconds a row. Used from version 4 of
  * the rules on, and confined to the thread that uses the writer.
  */
-final class LargestRowid {
+public final class LargestRowid {
+
+    /** The temporary table whose rows set last_insert_rowid(). */
+    private static final String ROWID_TABLE = "_lightraft_rowid";
 
     private static final Pattern DIGITS = Pattern.compile("[0-9]{1,19}");
 
@@ -62,7 +65,7 @@ final class LargestRowid {
 
     private @Nullable Watch watch;
 
-    LargestRowid(WriteConnection writer, Rules rules) {
+    public LargestRowid(WriteConnection writer, Rules rules) {
         this.writer = writer;
         exhausted = new ExhaustedTables(writer);
         writer.connection().addUpdateListener((type, schema, table, rowid) -> {
@@ -76,14 +79,14 @@ final class LargestRowid {
     }
 
     /** Clears the caches. Call this after a schema change, or when one is undone. */
-    void forgetSchema() {
+    public void forgetSchema() {
         special = null;
         exhausted.forgetSchema();
     }
 
     /** Begins to watch a statement that is about to run. Returns an error message if it must not run, or else null. */
     @Nullable
-    String before(SqlHead head, Statement statement) throws SQLException {
+    public String before(SqlHead head, Statement statement) throws SQLException {
         boolean dropsTable = head.verb().equals("DROP") && head.word().equals("TABLE"); // fires foreign key actions
         if (!head.countsRows() && !dropsTable) {
             return null;
@@ -103,7 +106,7 @@ final class LargestRowid {
      * @return an error message if the statement must be undone, or else null
      */
     @Nullable
-    String after() {
+    public String after() {
         Watch ended = watch;
         watch = null;
         return ended == null ? null : ended.complaint();
@@ -170,7 +173,7 @@ final class LargestRowid {
 
         private void written(boolean inserted, Table table, long rowid) {
             if (rowid == Long.MAX_VALUE) {
-                if (!wasExhausted(table) && !table.name.equals(SessionCounts.ROWID_TABLE)) {
+                if (!wasExhausted(table) && !table.name.equals(ROWID_TABLE)) {
                     suspects.add(table);
                 }
             } else if (inserted && wasExhausted(table) && mayBeRandom(rowid)) {

@@ -1,4 +1,4 @@
-package io.lightraft.sql.connection;
+package io.lightraft.sql.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

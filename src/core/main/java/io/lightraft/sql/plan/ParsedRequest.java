@@ -1,4 +1,4 @@
-package io.lightraft.sql;
+package io.lightraft.sql.plan;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Statement;

@@ -1,0 +1,17 @@
+package io.lightraft.sql.plan;
+
+import java.io.IOException;
+
+/** The state of the session and the schema before a step. */
+public interface Situation {
+
+    boolean isInTransaction();
+
+    boolean mayWrite();
+
+    /** Checks a statement against the schema. Returns it unchanged, or a refused copy with the reason. */
+    ParsedStatement checked(ParsedStatement statement) throws IOException;
+
+    /** Whether a write needs a log entry to itself. Never true within a transaction. */
+    boolean isEntryOfItsOwn(ParsedStatement statement);
+}

@@ -1,0 +1,185 @@
+package io.lightraft.sql.plan;
+
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Command.Mode;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.TransactionControl;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which statements of a client run together, and how. It yields one step at a time, as each step depends on
+ * how the earlier ones ended:
+ *
+ * <pre>
+ * ENTRY        INSERT, UPDATE, …                  an entry of the log
+ *              BEGIN, INSERT, SELECT, …, COMMIT   an entry too, which the first failure undoes
+ * SNAPSHOT     BEGIN, SELECT, …, COMMIT           read on this node, in one snapshot
+ * TRANSACTION  INSERT, SELECT, … after a BEGIN    a request to the leader, where the transaction runs
+ * ALONE        anything else
+ * </pre>
+ */
+public final class StepPlanner {
+
+    private static final int MAX_TOGETHER = 1_000;
+
+    private final StatementPlan plan;
+    private final List<ParsedStatement> statements;
+
+    /** How many separate writes the request's settings have split it into so far. Each write has its own key. */
+    private int writes;
+
+    public StepPlanner(StatementPlan plan) {
+        this.plan = plan;
+        statements = plan.statements();
+    }
+
+    /**
+     * Whether no more should be added to this many statements, with this many characters in all. It limits what is
+     * gathered for speed, not what must run as one: a whole transaction, or a request that is one write.
+     */
+    public static boolean isFull(int count, int length) {
+        return count >= MAX_TOGETHER || length >= Command.PART_BYTES;
+    }
+
+    /**
+     * Returns the next step. Each depends on how the earlier ones ended.
+     *
+     * @param at how many statements have been answered
+     */
+    public Step next(int at, Situation now) throws IOException {
+        if (plan.singleStep == StepKind.SNAPSHOT) {
+            return new Step(plan.singleStep, plan.mode, StatementPlan.checked(statements, now));
+        }
+        if (now.isInTransaction()) {
+            return neighbours(at, now);
+        }
+        if (plan.singleStep == StepKind.ENTRY && now.mayWrite() && !isSetting(at)) {
+            int end = at + 1;
+            while (end < plan.size() && (plan.mode == Mode.ATOMIC || !isSetting(end))) {
+                end++;
+            }
+            return new Step(
+                    plan.singleStep,
+                    plan.mode,
+                    statements.subList(at, end),
+                    plan.key == null ? null : plan.key.numbered(writes++));
+        }
+        List<ParsedStatement> line = statements.subList(at, plan.endOfLine(at));
+        if (now.mayWrite()
+                && !plan.answersString(at)
+                && line.stream().anyMatch(statement -> statement.kind() == Kind.TEMPORARY)
+                && StatementPlan.checked(line, now).stream().allMatch(ParsedStatement::fitsEntry)) {
+            return new Step(
+                    StepKind.ENTRY, Mode.UNTIL_FAILURE, line); // its temporary objects last as long as the entry
+        }
+        Step together = statements.get(at).kind() == Kind.TEMPORARY
+                ? withTemporary(at, now)
+                : line.get(0).control().isBegin() ? wholeTransaction(line, now) : null;
+        return together != null ? together : neighbours(at, now);
+    }
+
+    /**
+     * Returns one entry from the creation of a temporary object to the last statement that names it, or null if that is
+     * not possible. The object lasts only as long as its entry. A string may have settings before and after this range,
+     * as migrations do that keep rows in a temporary table.
+     */
+    private @Nullable Step withTemporary(int at, Situation now) throws IOException {
+        boolean single = plan.isString(at);
+        int limit = single ? endOfSingles(at) : plan.endOfLine(at);
+        Set<String> temporary = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        int end = at;
+        for (int i = at; i < limit; i++) {
+            SqlText text = statements.get(i).text();
+            if (text.kind() == Kind.TEMPORARY) {
+                temporary.add(String.valueOf(text.head().table()));
+                end = text.head().word().equals("TRIGGER") ? limit : end; // a trigger fires without being named
+            }
+            boolean names = SqlLexer.tokens(text.sql()).stream().anyMatch(token -> temporary.contains(token.text()));
+            end = names ? Math.max(end, i + 1) : end;
+        }
+        List<ParsedStatement> together = statements.subList(at, end);
+        return now.mayWrite()
+                        && end > (single ? at + 1 : at)
+                        && StatementPlan.checked(together, now).stream().allMatch(ParsedStatement::fitsEntry)
+                ? new Step(StepKind.ENTRY, single ? Mode.EACH : Mode.UNTIL_FAILURE, together)
+                : null;
+    }
+
+    /**
+     * The index after the run of single-statement strings that starts here. The run is empty unless the request arrived
+     * at once, because a session can't rely on which lines arrive together.
+     */
+    private int endOfSingles(int at) {
+        int end = at;
+        while (plan.completeRequest && end < plan.size() && plan.isString(end)) {
+            end++;
+        }
+        return end;
+    }
+
+    private static @Nullable Step wholeTransaction(List<ParsedStatement> line, Situation now) throws IOException {
+        boolean reads = true;
+        boolean fits = now.mayWrite() && line.get(0).control().kind() != TransactionControl.Kind.BEGIN_READONLY;
+        for (int i = 1; i < line.size() && (reads || fits); i++) {
+            ParsedStatement statement = now.checked(line.get(i));
+            if (statement.control().kind() == TransactionControl.Kind.COMMIT && i > 1) {
+                return new Step(reads ? StepKind.SNAPSHOT : StepKind.ENTRY, Mode.ATOMIC, line.subList(0, i + 1));
+            }
+            reads &= statement.onlyReads();
+            fits &= statement.fitsEntry();
+        }
+        return null;
+    }
+
+    /**
+     * Returns a step with the next statement and those that can run with it: the rest of its line, or further lines of
+     * one statement each.
+     */
+    private Step neighbours(int at, Situation now) throws IOException {
+        ParsedStatement first = now.checked(statements.get(at));
+        Step alone = new Step(StepKind.ALONE, Mode.EACH, List.of(first));
+        if (!goesWithOthers(first, now)) {
+            return alone;
+        }
+        boolean sameLine = !plan.endsLine(at);
+        int end = at + 1;
+        int length = first.text().sql().length();
+        while (end < plan.size()
+                && !isFull(end - at, length)
+                && plan.endsLine(end - 1) != sameLine
+                && (sameLine || plan.endsLine(end))
+                && !runsAlone(statements.get(end - 1), now)
+                && !runsAlone(statements.get(end), now)
+                && goesWithOthers(now.checked(statements.get(end)), now)) {
+            length += statements.get(end++).text().sql().length();
+        }
+        if (end == at + 1 && first.kind() == Kind.NOTHING) {
+            return alone;
+        }
+        return new Step(
+                now.isInTransaction() ? StepKind.TRANSACTION : StepKind.ENTRY,
+                sameLine && end > at + 1 ? Mode.UNTIL_FAILURE : Mode.EACH,
+                statements.subList(at, end));
+    }
+
+    private static boolean runsAlone(ParsedStatement statement, Situation now) {
+        return now.isInTransaction() ? statement.locks() : now.isEntryOfItsOwn(statement);
+    }
+
+    private static boolean goesWithOthers(ParsedStatement statement, Situation now) {
+        return now.isInTransaction()
+                ? statement.onlyReads() && (!statement.locks() || now.mayWrite())
+                        || statement.fitsEntry() && now.mayWrite()
+                : statement.kind() == Kind.WRITE && now.mayWrite();
+    }
+
+    private boolean isSetting(int statement) {
+        return statements.get(statement).kind() == Kind.SETTING;
+    }
+}
