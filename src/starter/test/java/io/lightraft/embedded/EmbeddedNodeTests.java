@@ -186,7 +186,7 @@ class EmbeddedNodeTests {
 
         assertThatThrownBy(() -> node.dataSource().getConnection())
                 .isInstanceOf(SQLTransientConnectionException.class)
-                .hasMessageContaining("is not running");
+                .hasMessageContaining("does not run");
         EmbeddedNode other = new EmbeddedNode(LightraftProperties.in(directory), failure -> {});
         other.start();
         other.stop();
