@@ -479,7 +479,7 @@ paths:
       tags: [Cluster]
       operationId: skip
       summary: Cancels the entry that this node is applying or is stuck at, and records it as a failed write on all nodes.
-      description: What the missing members alone have acknowledged is lost. The node's impediment tells when this is needed, and the body.
+      description: Writes that only the missing members acknowledged are lost. The node's impediment says when this is needed, and which body to send.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
       requestBody:

@@ -2,6 +2,7 @@ package io.lightraft.app;
 
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.NodeConfig;
+import io.lightraft.server.admin.ClusterAdmin;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
@@ -19,6 +20,7 @@ import org.springframework.context.annotation.Import;
     PeerConfiguration.class,
     ReplicaConfiguration.class,
     SqlConfiguration.class,
-    BackupConfiguration.class
+    BackupConfiguration.class,
+    ClusterAdmin.class
 })
 class NodeConfiguration {}

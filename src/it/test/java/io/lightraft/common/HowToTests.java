@@ -36,16 +36,13 @@ class HowToTests {
 
     @Test
     void aServerHasEachCallThatItsMessagesName() throws IOException {
-        String routes = source("server/admin/MemberRoutes.java")
-                + source("server/admin/VerifyRoutes.java")
-                + source("server/admin/SkipRoutes.java");
+        String routes = source("server/admin/OperationRoutes.java");
         for (HowTo advice : HowTo.values()) {
             Matcher call = Pattern.compile("^(\\w+) /admin/(\\S+)$").matcher(advice.in(false));
             if (call.find()) {
                 assertThat(routes)
                         .as(advice.in(false))
-                        .containsPattern(
-                                "HttpMethod\\." + call.group(1) + ",\\s+\"" + Pattern.quote(call.group(2)) + "\"");
+                        .containsPattern("\\(" + call.group(1) + ",\\s+\"" + Pattern.quote(call.group(2)) + "\"");
             }
         }
     }

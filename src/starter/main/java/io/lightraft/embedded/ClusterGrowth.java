@@ -9,20 +9,20 @@ import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeAddresses;
 import io.lightraft.node.api.NodeRole;
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
+import io.lightraft.server.admin.ClusterAdmin;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +41,8 @@ final class ClusterGrowth implements AutoCloseable {
     private static final int POLL_MILLIS = 100;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final Supplier<@Nullable Replica<?>> replica;
+    private final Replica<?> replica;
+    private final ClusterAdmin admin;
     private final List<Member> configured;
     private final Supplier<Map<String, String>> registry;
     private final ScheduledExecutorService scheduler;
@@ -58,10 +59,12 @@ final class ClusterGrowth implements AutoCloseable {
      */
     ClusterGrowth(
             NodeId node,
-            Supplier<@Nullable Replica<?>> replica,
+            Replica<?> replica,
+            ClusterAdmin admin,
             List<Member> configured,
             Supplier<Map<String, String>> registry) {
         this.replica = replica;
+        this.admin = admin;
         this.configured = configured;
         this.registry = registry;
         scheduler = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(node, "members"));
@@ -73,9 +76,8 @@ final class ClusterGrowth implements AutoCloseable {
     }
 
     private void growIfLeading() {
-        Replica<?> now = replica.get();
-        ReplicaStatus status = now == null ? null : now.status();
-        if (status == null || status.role() != NodeRole.LEADER || !status.ready()) {
+        ReplicaStatus status = replica.status();
+        if (status.role() != NodeRole.LEADER || !status.ready()) {
             lockQueue = Map.of();
             return;
         }
@@ -91,7 +93,7 @@ final class ClusterGrowth implements AutoCloseable {
             if (differs
                     && !wanted.nodeId().equals(status.nodeId()) // the leader's own address can't change
                     && !registry.get().containsKey(REMOVED + wanted.nodeId())) {
-                add(now, wanted);
+                add(wanted);
                 return; // one at a time
             }
         }
@@ -125,9 +127,8 @@ final class ClusterGrowth implements AutoCloseable {
     }
 
     private boolean isUnderWay() {
-        Replica<?> now = replica.get();
-        ReplicaStatus status = now == null ? null : now.status();
-        if (status == null || status.role() != NodeRole.LEADER) {
+        ReplicaStatus status = replica.status();
+        if (status.role() != NodeRole.LEADER) {
             return false;
         }
         Map<NodeId, MemberStatus> members = status.members().stream()
@@ -139,17 +140,12 @@ final class ClusterGrowth implements AutoCloseable {
                         || !known.voter() && !known.member().staysLearner() && Boolean.TRUE.equals(known.reachable()));
     }
 
-    private static void add(Replica<?> replica, Member wanted) {
+    private void add(Member wanted) {
         try {
-            NodeAddresses where = new NodeAddresses(
-                    wanted.nodeId(), wanted.clientAddress(), wanted.rpcAddress(), wanted.httpAddress());
-            replica.changeMembers(MemberRequest.add(where), TIMEOUT).get();
+            admin.changeMembers(MemberRequest.add(NodeAddresses.of(wanted)), TIMEOUT);
             log.info("added node {} at {} to the cluster", wanted.nodeId(), wanted.rpcAddress());
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            log.info("node {} can't be added yet: {}", wanted.nodeId(), cause.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        } catch (ReplicaException e) {
+            log.info("node {} can't be added yet: {}", wanted.nodeId(), e.getMessage());
         }
     }
 

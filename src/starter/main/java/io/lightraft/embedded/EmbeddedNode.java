@@ -14,6 +14,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.transport.PeerCallServlet.Question;
 import io.lightraft.server.RequestMemory;
+import io.lightraft.server.admin.ClusterAdmin;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.SqlEngine;
@@ -59,7 +60,7 @@ public final class EmbeddedNode implements AutoCloseable {
     private volatile @Nullable SqlEngine engine;
 
     private final Node node;
-    private final LeaderCalls leaderCalls = new LeaderCalls(this::part);
+    private final EmbeddedAdmin admin;
     private final NodeReadiness readiness = new NodeReadiness(this::status);
     private final SqlThreads threads;
     private final EmbeddedDriverNode driverNode;
@@ -81,6 +82,7 @@ public final class EmbeddedNode implements AutoCloseable {
         cluster = EmbeddedCluster.of(properties);
         id = cluster.own().id();
         members = cluster.config().members();
+        admin = new EmbeddedAdmin(this, members);
         long memory = properties.memoryBytes();
         threads = new SqlThreads(id);
         UpgradeDelay upgrades = new UpgradeDelay(properties.upgradeAfter(), this::registry, this::register, threads);
@@ -97,23 +99,24 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Returns a context with the handler for calls from other instances, which arrive on the port between the nodes.
+     * Returns a context with {@link EmbeddedAdmin}, which also handles the calls that other instances forward.
      */
     private ApplicationContext questions() {
         GenericApplicationContext context = new GenericApplicationContext();
         context.registerBean(
-                Question.class, () -> new Question(LeaderCalls.PATH, (from, question) -> leaderCalls.answer(question)));
+                Question.class, () -> new Question(EmbeddedAdmin.PATH, (from, question) -> admin.answer(question)));
+        context.registerBean(EmbeddedAdmin.class, () -> admin);
         InnerContexts.refresh(context);
         return context;
     }
 
     /** Returns the cluster's registry: short texts by name. It is empty while the node is not running. */
-    private Map<String, String> registry() {
+    Map<String, String> registry() {
         SqliteStateMachine machine = node.bean(SqliteStateMachine.class);
         return machine == null ? Map.of() : machine.registry();
     }
 
-    private void register(String name, @Nullable String value, Duration timeout) {
+    void register(String name, @Nullable String value, Duration timeout) {
         Database database = node.bean(Database.class);
         if (database == null) {
             throw new ReplicaException.Stopped(LocalNode.NOT_RUNNING);
@@ -161,7 +164,12 @@ public final class EmbeddedNode implements AutoCloseable {
         try {
             engine = node.bean(SqlEngine.class);
             if (members.size() > 1) {
-                growth = new ClusterGrowth(id, () -> node.bean(Replica.class), members, this::registry);
+                growth = new ClusterGrowth(
+                        id,
+                        node.context().getBean(Replica.class),
+                        node.context().getBean(ClusterAdmin.class),
+                        members,
+                        this::registry);
             }
             HttpListener http = node.bean(HttpListener.class);
             if (http != null) {
@@ -229,28 +237,7 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the removal failed or its outcome is unknown
      */
     public void remove(int nodeId, Duration timeout) {
-        NodeId removed = NodeId.of(nodeId);
-        String marker = ClusterGrowth.REMOVED + removed;
-        boolean wasMember = isMember(removed);
-        boolean wasMarked = registry().containsKey(marker);
-        register(marker, "", timeout); // first, or the leader would add it again
-        try {
-            leaderCalls.run(LeaderCalls.Kind.REMOVE, removed, timeout);
-        } catch (ReplicaException e) {
-            // The marker of another removal stays: an earlier one, or one that this node has only just learned of.
-            boolean removedByAnother = wasMarked || (wasMember && !isMember(removed));
-            if (!removedByAnother && !(e instanceof ReplicaException.OutcomeUnknown)) {
-                register(marker, null, timeout);
-            }
-            throw e;
-        }
-    }
-
-    private boolean isMember(NodeId nodeId) {
-        ReplicaStatus now = status();
-        return now != null
-                && now.members().stream()
-                        .anyMatch(known -> known.member().nodeId().equals(nodeId));
+        admin.remove(nodeId, timeout);
     }
 
     /**
@@ -259,14 +246,7 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the change failed or its outcome is unknown
      */
     public void add(int nodeId, Duration timeout) {
-        NodeId added = NodeId.of(nodeId);
-        if (members.stream().noneMatch(member -> member.nodeId().equals(added))) {
-            throw new ReplicaException.Rejected(
-                    "lightraft.nodes has no node " + nodeId + " (it counts from 0). It lists "
-                            + members.stream().map(Member::rpcAddress).toList());
-        }
-        leaderCalls.run(LeaderCalls.Kind.ADD, added, timeout);
-        register(ClusterGrowth.REMOVED + added, null, timeout);
+        admin.add(nodeId, timeout);
     }
 
     /**
@@ -275,7 +255,7 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the transfer failed or its outcome is unknown
      */
     public void lead(int nodeId, Duration timeout) {
-        leaderCalls.run(LeaderCalls.Kind.LEAD, NodeId.of(nodeId), timeout);
+        admin.lead(nodeId, timeout);
     }
 
     /** Returns what the node knows about itself and the cluster, or null if it is not running. */

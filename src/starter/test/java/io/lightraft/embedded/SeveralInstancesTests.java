@@ -9,10 +9,12 @@ import io.lightraft.common.NodeId;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs three instances of an application in one process. */
 @Tag("thorough")
@@ -155,7 +159,20 @@ class SeveralInstancesTests {
         int follower = (leader + 1) % 3;
         int other = (leader + 2) % 3;
 
-        nodes.get(follower).remove(other, TIMEOUT);
+        EmbeddedAdmin viaFollower = nodes.get(follower).part(EmbeddedAdmin.class);
+        try (Connection connection = nodes.get(other).dataSource().getConnection()) {
+            connection.setAutoCommit(false);
+            connection.createStatement().execute("CREATE TABLE t(a)");
+            JsonNode report = JsonMapper.shared().valueToTree(viaFollower.transactions(TIMEOUT));
+            assertThat(report.path("leaderId").asInt()).isEqualTo(leader);
+            UUID id = UUID.fromString(report.at("/holder/id").asString());
+            assertThat(viaFollower.rollBack(UUID.randomUUID(), TIMEOUT)).isNull();
+            assertThat(viaFollower.rollBack(id, TIMEOUT)).isNotNull();
+            assertThatThrownBy(connection::commit).hasMessageContaining("an operator");
+        }
+
+        JsonNode removed = JsonMapper.shared().valueToTree(viaFollower.remove(other, TIMEOUT));
+        assertThat(removed.path("members").size()).isEqualTo(2);
         await().atMost(TIMEOUT).until(() -> nodes.get(leader).status().members().size() == 2);
         assertThatThrownBy(() -> nodes.get(leader).remove(other, TIMEOUT)).hasMessageContaining("member");
         assertThatThrownBy(() -> nodes.get(leader).remove(7, TIMEOUT)).hasMessageContaining("member");

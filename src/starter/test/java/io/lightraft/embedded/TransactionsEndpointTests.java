@@ -28,12 +28,13 @@ class TransactionsEndpointTests {
     private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
-    void showsTheLockHolderAndRollsItBack(@TempDir Path directory) throws Exception {
+    void answersOperationsWithTheServersFields(@TempDir Path directory) throws Exception {
         try (ConfigurableApplicationContext application = new SpringApplicationBuilder(
                                 BackupEndpointTests.Application.class)
                         .properties(
                                 "spring.config.name=none",
                                 "server.port=0",
+                                "spring.jackson.property-naming-strategy=SNAKE_CASE",
                                 "server.address=127.0.0.1",
                                 "management.endpoints.web.exposure.include=lightraft",
                                 "lightraft.directory=" + directory)
@@ -60,14 +61,28 @@ class TransactionsEndpointTests {
             assertThatExceptionOfType(SQLTransactionRollbackException.class)
                     .isThrownBy(connection::commit)
                     .withMessageContaining("an operator ended it");
+
+            assertThat(post(endpoint, "verify", "{}").body())
+                    .contains("\"equal\":true", "\"unanswered\":[]", "\"nodeId\":0");
+            assertThat(post(endpoint, "leader", "{\"nodeId\":0}").body())
+                    .isEqualTo("{\"leaderId\":0,\"done\":\"leader\",\"nodeId\":0}");
+            assertThat(post(endpoint, "allow", "{\"index\":17}").body())
+                    .isEqualTo("{\"entries\":[],\"done\":\"allow\",\"index\":17}");
+            assertThat(post(endpoint, "remove", "{}").statusCode()).isEqualTo(400);
+            assertThat(post(endpoint, "remove", "{\"nodeId\":7}").body()).contains("\"status\":409", "\"detail\"");
+            assertThat(post(endpoint, "nonsense", "{}").statusCode()).isEqualTo(404);
         }
     }
 
     private HttpResponse<String> rollBack(URI endpoint, String id) throws Exception {
+        return post(endpoint, "rollback", "{\"id\":\"" + id + "\"}");
+    }
+
+    private HttpResponse<String> post(URI endpoint, String operation, String body) throws Exception {
         return http.send(
-                HttpRequest.newBuilder(endpoint.resolve("rollback"))
+                HttpRequest.newBuilder(endpoint.resolve(operation))
                         .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString("{\"id\":\"" + id + "\"}"))
+                        .POST(BodyPublishers.ofString(body))
                         .build(),
                 BodyHandlers.ofString());
     }

@@ -17,6 +17,10 @@ public record NodeAddresses(
         return new NodeAddresses(nodeId, null, null, null);
     }
 
+    public static NodeAddresses of(Member member) {
+        return new NodeAddresses(member.nodeId(), member.clientAddress(), member.rpcAddress(), member.httpAddress());
+    }
+
     public long raftId() {
         return nodeId.raftId();
     }

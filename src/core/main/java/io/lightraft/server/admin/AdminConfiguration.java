@@ -4,14 +4,11 @@ import static org.springframework.web.servlet.function.RequestPredicates.method;
 import static org.springframework.web.servlet.function.RequestPredicates.path;
 
 import io.lightraft.backup.save.ContinuousBackup;
-import io.lightraft.node.Replica;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.NodeClient;
 import io.lightraft.server.access.Users;
 import io.lightraft.server.console.ClusterView;
 import io.lightraft.sql.Database;
-import io.lightraft.sql.apply.SqliteStateMachine;
-import io.lightraft.sql.transaction.TransactionServer;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,22 +30,17 @@ public class AdminConfiguration {
 
     @Bean
     RouterFunction<ServerResponse> adminApi(
-            Replica<?> replica,
+            ClusterAdmin admin,
             Database database,
-            SqliteStateMachine stateMachine,
             Supplier<ReplicaStatus> status,
             NodeClient nodes,
             Users users,
             ClusterView view,
-            TransactionServer transactions,
             @Nullable ContinuousBackup backup) {
         List<AdminRoute> routes = Stream.of(
                         new ClusterRoutes(view, users.sessionTokens()).all(),
-                        new MemberRoutes(replica).all(),
-                        new SkipRoutes(replica, stateMachine::registry, database.commands()::register).all(),
-                        new VerifyRoutes(database.commands()::hashContent).all(),
+                        new OperationRoutes(admin).all(),
                         new SettingsRoutes(database.commands()::settings, database.commands()::changeSettings).all(),
-                        new TransactionRoutes(transactions).all(),
                         new UserRoutes(users).all(),
                         new BackupRoutes(backup).all())
                 .flatMap(List::stream)

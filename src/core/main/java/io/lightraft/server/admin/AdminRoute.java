@@ -1,5 +1,6 @@
 package io.lightraft.server.admin;
 
+import java.io.IOException;
 import org.springframework.http.HttpMethod;
 
 /**
@@ -12,7 +13,7 @@ record AdminRoute(HttpMethod method, String path, boolean onLeader, Action actio
 
     /** Runs the call, and returns what is written as JSON. */
     interface Action {
-        Object answer(AdminRequest request) throws Exception;
+        Object answer(AdminRequest request) throws IOException;
     }
 
     @Override

@@ -1,9 +1,6 @@
 package io.lightraft.server.admin;
 
 import io.lightraft.node.api.ReplicaException;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import org.apache.coyote.BadRequestException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,9 +24,7 @@ final class Problem {
     }
 
     static ServerResponse reply(Throwable failure, ServerRequest request) {
-        boolean wrapped = failure instanceof ExecutionException || failure instanceof CompletionException;
-        Throwable cause = failure.getCause();
-        ProblemDetail problem = of(wrapped && cause != null ? cause : failure);
+        ProblemDetail problem = of(failure);
         if (problem.getStatus() == 500) {
             log.error("an admin request failed unexpectedly", failure);
         }
@@ -54,13 +49,6 @@ final class Problem {
             status = HttpStatus.GATEWAY_TIMEOUT;
         } else if (failure instanceof ReplicaException) {
             status = HttpStatus.SERVICE_UNAVAILABLE;
-        } else if (failure instanceof TimeoutException) {
-            status = HttpStatus.GATEWAY_TIMEOUT;
-            detail = "the operation timed out, and may still take effect. Check whether it was applied"
-                    + " before retrying.";
-        } else if (failure instanceof InterruptedException) {
-            status = HttpStatus.SERVICE_UNAVAILABLE;
-            detail = "this node is stopping. Use another node.";
         }
         return ProblemDetail.forStatusAndDetail(status, detail);
     }

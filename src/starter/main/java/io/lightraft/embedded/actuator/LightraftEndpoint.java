@@ -1,27 +1,21 @@
 package io.lightraft.embedded.actuator;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.backup.dump.Backups;
 import io.lightraft.common.NodeId;
+import io.lightraft.embedded.EmbeddedAdmin;
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.jdbc.hrana.LocalNode;
-import io.lightraft.node.Replica;
-import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.sql.Database;
+import io.lightraft.server.admin.ClusterAdmin;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.apply.RefusedStatements;
-import io.lightraft.sql.apply.SqliteStateMachine;
-import io.lightraft.sql.transaction.TransactionServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -30,14 +24,16 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.util.MimeTypeUtils;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * {@code /actuator/lightraft}: the operations for managing the cluster.
  *
  * <pre>
  * GET  /actuator/lightraft/backup                 the database, as a SQLite file
- * GET  /actuator/lightraft/transactions           the open transactions; only at the leader
- * POST /actuator/lightraft/rollback {"id": "…"}     ends one of them; only at the leader
+ * GET  /actuator/lightraft/transactions           the open transactions
+ * POST /actuator/lightraft/rollback {"id": "…"}     ends one of them
  * POST /actuator/lightraft/verify                 compares the content of all nodes
  * POST /actuator/lightraft/leader   {"nodeId": 1}   transfers leadership
  * POST /actuator/lightraft/remove   {"nodeId": 2}   removes a node
@@ -45,15 +41,19 @@ import org.springframework.util.MimeTypeUtils;
  * POST /actuator/lightraft/skip     {"index": 17}   skips an entry that no node can apply
  * POST /actuator/lightraft/allow    {"index": 17}   accepts that entry's statements again
  * </pre>
+ *
+ * <p>Each answers with the result of its operation in {@link ClusterAdmin}. A POST also repeats what was done.
  */
 @Endpoint(id = "lightraft")
 public final class LightraftEndpoint {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** Has a plain number as its id, because the application's JSON mapper may ignore the annotations of NodeId. */
-    public record NodeHash(
-            int nodeId, @Nullable String hash, @Nullable Boolean equal) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record Done(
+            String done, @Nullable Integer nodeId, @Nullable Long index) {}
+
+    private record Refusal(int status, String detail) {}
 
     private final EmbeddedNode node;
 
@@ -69,13 +69,9 @@ public final class LightraftEndpoint {
     @ReadOperation(produces = {"application/octet-stream", "application/json"})
     public @Nullable Object read(@Selector String what) throws IOException {
         if (what.equals("transactions")) {
-            try {
-                return new WebEndpointResponse<>(transactions().report(), MimeTypeUtils.APPLICATION_JSON);
-            } catch (ReplicaException e) {
-                WebEndpointResponse<?> refusal = refusal(e);
-                return new WebEndpointResponse<>(
-                        refusal.getBody(), refusal.getStatus(), MimeTypeUtils.APPLICATION_JSON);
-            }
+            WebEndpointResponse<?> reply =
+                    attempt(() -> reply(200, part(EmbeddedAdmin.class).transactions(TIMEOUT)));
+            return new WebEndpointResponse<>(reply.getBody(), reply.getStatus(), MimeTypeUtils.APPLICATION_JSON);
         }
         Backups backups = node.part(Backups.class);
         return what.equals("backup") && backups != null
@@ -93,54 +89,51 @@ public final class LightraftEndpoint {
      * @param id the transaction to roll back
      */
     @WriteOperation
-    public WebEndpointResponse<Map<String, @Nullable Object>> run(
+    public WebEndpointResponse<?> run(
             @Selector String operation,
             @Nullable Integer nodeId,
             @Nullable Long index,
             @Nullable String missing,
             @Nullable UUID id) {
-        try {
-            return switch (operation) {
-                case "verify" ->
-                    new WebEndpointResponse<>(
-                            verified(part(Database.class).commands().hashContent(TIMEOUT)));
-                case "leader" -> onNode(operation, nodeId, node::lead);
-                case "remove" -> onNode(operation, nodeId, node::remove);
-                case "add" -> onNode(operation, nodeId, node::add);
-                case "skip", "allow" ->
-                    index == null
-                            ? refusal(400, "the index of the log entry is missing. Send {\"index\": 17}")
-                            : skipOrAllow(operation, index, missing == null ? List.of() : nodeIds(missing));
-                case "rollback" -> rollBack(id);
-                default ->
-                    refusal(
-                            404,
-                            "unknown operation. Valid operations: verify, leader, add, remove, skip, allow and"
-                                    + " rollback");
-            };
-        } catch (ReplicaException e) {
-            return refusal(e);
-        }
+        return attempt(() -> switch (operation) {
+            case "verify" -> reply(200, part(ClusterAdmin.class).verify(TIMEOUT));
+            case "leader", "remove", "add" ->
+                nodeId == null
+                        ? refusal(400, "the node id is missing. Send {\"nodeId\": 1}")
+                        : reply(200, onNode(operation, nodeId), new Done(operation, nodeId, null));
+            case "skip", "allow" ->
+                index == null
+                        ? refusal(400, "the index of the log entry is missing. Send {\"index\": 17}")
+                        : reply(200, onEntry(operation, index, missing), new Done(operation, null, index));
+            case "rollback" ->
+                id == null ? refusal(400, "the transaction id is missing. Send {\"id\": \"…\"}") : rollBack(id);
+            default -> refusal(404, "unknown operation. Use verify, leader, add, remove, skip, allow or rollback.");
+        });
     }
 
-    private TransactionServer transactions() {
-        ReplicaStatus status = part(Replica.class).status();
-        if (!status.nodeId().equals(status.leaderId())) {
-            throw new ReplicaException.NoLeader(
-                    status.leaderId() == null
-                            ? "no leader is known, so no transaction is open."
-                            : "transactions run on the leader. Send this request to node " + status.leaderId() + ".");
-        }
-        return part(TransactionServer.class);
+    private @Nullable Object onNode(String operation, int nodeId) {
+        EmbeddedAdmin admin = part(EmbeddedAdmin.class);
+        return switch (operation) {
+            case "add" -> admin.add(nodeId, TIMEOUT);
+            case "remove" -> admin.remove(nodeId, TIMEOUT);
+            default -> admin.lead(nodeId, TIMEOUT);
+        };
     }
 
-    private WebEndpointResponse<Map<String, @Nullable Object>> rollBack(@Nullable UUID id) {
-        if (id == null) {
-            return refusal(400, "the id of the transaction is missing: {\"id\": \"…\"}");
+    private Object onEntry(String operation, long index, @Nullable String missing) {
+        ClusterAdmin admin = part(ClusterAdmin.class);
+        if (operation.equals("skip")) {
+            return admin.skip(index, missing == null ? List.of() : nodeIds(missing), TIMEOUT);
         }
-        return transactions().rollBack(id) == null
+        admin.allow(index, TIMEOUT);
+        return admin.skipped();
+    }
+
+    private WebEndpointResponse<?> rollBack(UUID id) {
+        Object ended = part(EmbeddedAdmin.class).rollBack(id, TIMEOUT);
+        return ended == null
                 ? refusal(404, "transaction " + id + " is not open. It may have ended already.")
-                : new WebEndpointResponse<>(Map.of("done", "rollback", "id", id));
+                : reply(200, ended, new Done("rollback", null, null));
     }
 
     private static List<NodeId> nodeIds(String text) {
@@ -159,56 +152,26 @@ public final class LightraftEndpoint {
         return part;
     }
 
-    private static WebEndpointResponse<Map<String, @Nullable Object>> onNode(
-            String operation, @Nullable Integer nodeId, BiConsumer<Integer, Duration> action) {
-        if (nodeId == null) {
-            return refusal(400, "the node id is missing. Send {\"nodeId\": 1}");
-        }
-        action.accept(nodeId, TIMEOUT);
-        return new WebEndpointResponse<>(Map.of("done", operation, "nodeId", nodeId));
-    }
-
-    private WebEndpointResponse<Map<String, @Nullable Object>> skipOrAllow(
-            String operation, long index, List<NodeId> missing) {
-        if (operation.equals("skip")) {
-            Replica<?> replica = part(Replica.class);
-            await(replica.skip(index, missing, TIMEOUT));
-        } else {
-            Map<String, String> refused = RefusedStatements.list(
-                            part(SqliteStateMachine.class).registry())
-                    .getOrDefault(index, Map.of());
-            refused.keySet().forEach(name -> part(Database.class).commands().register(name, null, TIMEOUT));
-        }
-        return new WebEndpointResponse<>(Map.of("done", operation, "index", index));
-    }
-
-    private static void await(CompletableFuture<Void> done) {
+    private static WebEndpointResponse<?> attempt(Supplier<WebEndpointResponse<?>> operation) {
         try {
-            done.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof ReplicaException reason
-                    ? reason
-                    : new ReplicaException.OutcomeUnknown("not all nodes answered in time. Retry.");
+            return operation.get();
+        } catch (ReplicaException e) {
+            return refusal(e instanceof ReplicaException.Stopped ? 503 : 409, e.getMessage());
         }
     }
 
-    private static Map<String, @Nullable Object> verified(ContentHashes hashes) {
-        Map<String, @Nullable Object> answer = new LinkedHashMap<>();
-        answer.put("index", hashes.index());
-        answer.put("equal", hashes.equal());
-        answer.put(
-                "nodes",
-                hashes.nodes().stream()
-                        .map(one -> new NodeHash(one.nodeId().index(), one.hash(), one.equal()))
-                        .toList());
-        return answer;
+    private static WebEndpointResponse<?> refusal(int status, @Nullable String detail) {
+        return reply(status, new Refusal(status, String.valueOf(detail)));
     }
 
-    private static WebEndpointResponse<Map<String, @Nullable Object>> refusal(ReplicaException e) {
-        return refusal(e instanceof ReplicaException.Stopped ? 503 : 409, e.getMessage());
-    }
-
-    private static WebEndpointResponse<Map<String, @Nullable Object>> refusal(int status, @Nullable String reason) {
-        return new WebEndpointResponse<>(Map.of("detail", String.valueOf(reason)), status);
+    /** Merges the fields of results. Our own mapper converts them, so the application's JSON settings don't apply. */
+    private static WebEndpointResponse<?> reply(int status, @Nullable Object... results) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        for (Object result : results) {
+            if (result != null) {
+                fields.putAll(JsonMapper.shared().convertValue(result, new TypeReference<Map<String, Object>>() {}));
+            }
+        }
+        return new WebEndpointResponse<>(fields, status);
     }
 }

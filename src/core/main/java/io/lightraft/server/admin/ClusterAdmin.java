@@ -1,0 +1,184 @@
+package io.lightraft.server.admin;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.lightraft.common.FileSizes;
+import io.lightraft.common.NodeId;
+import io.lightraft.node.Replica;
+import io.lightraft.node.api.ContentHashes;
+import io.lightraft.node.api.Member;
+import io.lightraft.node.api.MemberRequest;
+import io.lightraft.node.api.MemberRole;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.api.ReplicaStatus.MemberStatus;
+import io.lightraft.sql.Database;
+import io.lightraft.sql.activity.TransactionReport;
+import io.lightraft.sql.apply.RefusedStatements;
+import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.transaction.TransactionServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The administrative operations of a node, with their JSON results. The server offers them below {@code /admin}, the
+ * starter as an actuator endpoint. Each of the two takes calls that need the leader there first. Methods block, and
+ * fail with a {@link ReplicaException}. Thread-safe.
+ */
+public final class ClusterAdmin {
+
+    public record Membership(@Nullable NodeId leaderId, long term, List<MemberInfo> members) {}
+
+    public record MemberInfo(
+            NodeId nodeId,
+            MemberRole role,
+            boolean leader,
+            String clientAddress,
+            String rpcAddress,
+            String httpAddress,
+            @JsonInclude(Include.NON_DEFAULT) boolean staysLearner,
+            @JsonInclude(Include.NON_NULL) @Nullable Boolean reachable) {
+
+        static MemberInfo of(MemberStatus status) {
+            Member member = status.member();
+            return new MemberInfo(
+                    member.nodeId(),
+                    status.role(),
+                    status.leader(),
+                    member.clientAddress(),
+                    member.rpcAddress(),
+                    member.httpAddress(),
+                    member.staysLearner(),
+                    status.reachable());
+        }
+    }
+
+    public record Leader(NodeId leaderId) {}
+
+    public record Snapshot(long index) {}
+
+    public record SkippedEntries(List<SkippedEntry> entries) {}
+
+    /** An entry that no node could apply, and the statements that are refused because of it. */
+    public record SkippedEntry(long index, List<String> refused) {}
+
+    /** The result of comparing the nodes. See {@link ContentHashes} for what null means. */
+    public record Verification(long index, @Nullable Boolean equal, List<NodeId> unanswered, List<NodeHash> nodes) {}
+
+    public record NodeHash(
+            NodeId nodeId,
+            long index,
+            @Nullable String hash,
+            @Nullable Boolean equal) {}
+
+    private final Replica<?> replica;
+    private final SqliteStateMachine stateMachine;
+    private final Database database;
+    private final TransactionServer transactions;
+
+    ClusterAdmin(
+            Replica<?> replica, SqliteStateMachine stateMachine, Database database, TransactionServer transactions) {
+        this.replica = replica;
+        this.stateMachine = stateMachine;
+        this.database = database;
+        this.transactions = transactions;
+    }
+
+    public Membership members() {
+        ReplicaStatus now = replica.status();
+        return new Membership(
+                now.leaderId(),
+                now.term(),
+                now.members().stream().map(MemberInfo::of).toList());
+    }
+
+    /** Changes the members. Needs the leader. */
+    public Membership changeMembers(MemberRequest change, Duration timeout) {
+        await(replica.changeMembers(change, timeout));
+        return members();
+    }
+
+    /** Transfers leadership. Needs the leader. */
+    public Leader transferLeadership(NodeId to, Duration timeout) {
+        await(replica.transferLeadership(to, timeout));
+        return new Leader(to);
+    }
+
+    /** Lists the open transactions. Needs the leader. */
+    public TransactionReport transactions() {
+        return transactions.report();
+    }
+
+    /** Rolls a transaction back, and returns it; null if it is not open. Needs the leader. */
+    public TransactionReport.@Nullable Transaction rollBack(UUID id) {
+        return transactions.rollBack(id);
+    }
+
+    Snapshot takeSnapshot(Duration timeout) {
+        return new Snapshot(await(replica.maintenance().takeSnapshot(timeout)));
+    }
+
+    FileSizes vacuum(Duration timeout) {
+        return await(replica.maintenance().rewriteFile(timeout));
+    }
+
+    /** Compares the content of all nodes at one log index, without blocking writes. */
+    public Verification verify(Duration timeout) {
+        ContentHashes hashes = database.commands().hashContent(timeout);
+        List<NodeHash> nodes = hashes.nodes().stream()
+                .map(node -> new NodeHash(node.nodeId(), hashes.index(), node.hash(), node.equal()))
+                .toList();
+        List<NodeId> unanswered = nodes.stream()
+                .filter(node -> node.hash() == null)
+                .map(NodeHash::nodeId)
+                .toList();
+        return new Verification(hashes.index(), hashes.equal(), unanswered, nodes);
+    }
+
+    public SkippedEntries skipped() {
+        return new SkippedEntries(RefusedStatements.list(stateMachine.registry()).entrySet().stream()
+                .map(entry -> new SkippedEntry(
+                        entry.getKey(), List.copyOf(entry.getValue().values())))
+                .toList());
+    }
+
+    /**
+     * Cancels or skips the entry that this node is applying or is stuck at.
+     *
+     * @param missing the nodes that can no longer report whether they applied it
+     */
+    public SkippedEntries skip(long index, List<NodeId> missing, Duration timeout) {
+        await(replica.skip(index, missing, timeout));
+        return skipped();
+    }
+
+    /** Accepts the statements of a skipped entry again. Returns whether any were refused. */
+    public boolean allow(long index, Duration timeout) {
+        Map<String, String> refused =
+                RefusedStatements.list(stateMachine.registry()).getOrDefault(index, Map.of());
+        refused.keySet().forEach(name -> database.commands().register(name, null, timeout));
+        return !refused.isEmpty();
+    }
+
+    private static <T extends @Nullable Object> T await(CompletableFuture<T> result) {
+        String advice = ", and may still take effect. Check whether it was applied before retrying.";
+        try {
+            return result.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TimeoutException) {
+                throw new ReplicaException.OutcomeUnknown("the operation timed out" + advice);
+            }
+            throw e.getCause() instanceof ReplicaException known ? known : new CompletionException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ReplicaException.OutcomeUnknown("the operation was interrupted" + advice);
+        }
+    }
+}

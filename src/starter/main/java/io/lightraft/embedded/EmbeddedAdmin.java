@@ -1,0 +1,177 @@
+package io.lightraft.embedded;
+
+import static java.util.Objects.requireNonNull;
+
+import io.lightraft.common.NodeId;
+import io.lightraft.jdbc.hrana.LocalNode;
+import io.lightraft.node.api.Member;
+import io.lightraft.node.api.MemberRequest;
+import io.lightraft.node.api.NodeAddresses;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.transport.HttpTransport;
+import io.lightraft.server.admin.ClusterAdmin;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Runs the operations of {@link ClusterAdmin} that need the leader. A follower forwards them over the port between the
+ * nodes, because an application has no {@code /admin}. Each returns the leader's result, as a record or a map (null if
+ * an older release leads), or throws a {@link ReplicaException}. Not part of the API. Thread-safe.
+ */
+public final class EmbeddedAdmin {
+
+    /** The HTTP path on which the leader accepts these calls. */
+    static final String PATH = "/raft/embedded";
+
+    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
+
+    private enum Kind {
+        ADD,
+        REMOVE,
+        LEAD,
+        TRANSACTIONS,
+        ROLLBACK
+    }
+
+    private record Call(
+            Kind kind, @Nullable NodeId nodeId, @Nullable UUID transaction, long timeoutMillis) {}
+
+    /**
+     * The leader's answer to a call.
+     *
+     * @param failure the error message, or null on success
+     * @param unknown whether the outcome is unknown, so that the operation may still take effect
+     * @param result what the operation returned; older releases omit it
+     */
+    private record Answer(
+            @Nullable String failure,
+            boolean unknown,
+            @Nullable Object result) {}
+
+    private final EmbeddedNode node;
+    private final List<Member> members;
+
+    EmbeddedAdmin(EmbeddedNode node, List<Member> members) {
+        this.node = node;
+        this.members = members;
+    }
+
+    public @Nullable Object add(int nodeId, Duration timeout) {
+        NodeId added = NodeId.of(nodeId);
+        if (members.stream().noneMatch(member -> member.nodeId().equals(added))) {
+            throw new ReplicaException.Rejected(
+                    "lightraft.nodes has no node " + nodeId + " (it counts from 0). It lists "
+                            + members.stream().map(Member::rpcAddress).toList());
+        }
+        Object result = run(Kind.ADD, added, null, timeout);
+        node.register(ClusterGrowth.REMOVED + added, null, timeout);
+        return result;
+    }
+
+    public @Nullable Object remove(int nodeId, Duration timeout) {
+        NodeId removed = NodeId.of(nodeId);
+        String marker = ClusterGrowth.REMOVED + removed;
+        boolean wasMember = isMember(removed);
+        boolean wasMarked = node.registry().containsKey(marker);
+        node.register(marker, "", timeout); // first, or the leader would add it again
+        try {
+            return run(Kind.REMOVE, removed, null, timeout);
+        } catch (ReplicaException e) {
+            // The marker of another removal stays: an earlier one, or one that this node has only just learned of.
+            boolean removedByAnother = wasMarked || (wasMember && !isMember(removed));
+            if (!removedByAnother && !(e instanceof ReplicaException.OutcomeUnknown)) {
+                node.register(marker, null, timeout);
+            }
+            throw e;
+        }
+    }
+
+    private boolean isMember(NodeId nodeId) {
+        ReplicaStatus now = node.status();
+        return now != null
+                && now.members().stream()
+                        .anyMatch(known -> known.member().nodeId().equals(nodeId));
+    }
+
+    public @Nullable Object lead(int nodeId, Duration timeout) {
+        return run(Kind.LEAD, NodeId.of(nodeId), null, timeout);
+    }
+
+    public @Nullable Object transactions(Duration timeout) {
+        return run(Kind.TRANSACTIONS, null, null, timeout);
+    }
+
+    public @Nullable Object rollBack(UUID id, Duration timeout) {
+        return run(Kind.ROLLBACK, null, id, timeout);
+    }
+
+    private @Nullable Object run(Kind kind, @Nullable NodeId nodeId, @Nullable UUID transaction, Duration timeout) {
+        ReplicaStatus status = node.status();
+        HttpTransport transport = node.part(HttpTransport.class);
+        if (status == null || transport == null) {
+            throw new ReplicaException.Stopped(LocalNode.NOT_RUNNING);
+        }
+        NodeId leader = status.leaderId();
+        if (leader == null) {
+            throw new ReplicaException.NoLeader(
+                    "no leader is known. Nothing was done; retry when a majority of the voters is running.");
+        }
+        Call call = new Call(kind, nodeId, transaction, timeout.toMillis());
+        Answer answer = leader.equals(status.nodeId()) ? runHere(call) : forward(transport, leader, call);
+        if (answer.failure != null) {
+            throw answer.unknown
+                    ? new ReplicaException.OutcomeUnknown(answer.failure)
+                    : new ReplicaException.Rejected(answer.failure);
+        }
+        return answer.result;
+    }
+
+    private static Answer forward(HttpTransport transport, NodeId leader, Call call) {
+        try {
+            Duration timeout = TIMEOUT_MARGIN.plusMillis(call.timeoutMillis);
+            byte[] answer = transport.call(leader, PATH, JsonMapper.shared().writeValueAsBytes(call), timeout);
+            return JsonMapper.shared().readValue(answer, Answer.class);
+        } catch (IOException e) {
+            throw new ReplicaException.OutcomeUnknown("the call to the leader failed: " + e.getMessage() + ". Node "
+                    + leader + " may be down or run an older release. Check whether it was applied before retrying.");
+        }
+    }
+
+    /** Runs a call that another instance has forwarded, and returns the answer as JSON. */
+    byte[] answer(byte[] question) throws IOException {
+        Call call;
+        try {
+            call = JsonMapper.shared().readValue(question, Call.class);
+        } catch (RuntimeException e) {
+            throw new IOException("this release does not understand the call: " + e.getMessage(), e);
+        }
+        return JsonMapper.shared().writeValueAsBytes(runHere(call));
+    }
+
+    private Answer runHere(Call call) {
+        ClusterAdmin admin = node.part(ClusterAdmin.class);
+        ReplicaStatus status = node.status();
+        if (admin == null || status == null || !status.nodeId().equals(status.leaderId())) {
+            return new Answer("the leader is changing. Nothing was done; retry.", false, null);
+        }
+        Duration timeout = Duration.ofMillis(call.timeoutMillis);
+        try {
+            Object result = switch (call.kind) {
+                case ADD ->
+                    admin.changeMembers(MemberRequest.add(NodeAddresses.unsaid(requireNonNull(call.nodeId))), timeout);
+                case REMOVE -> admin.changeMembers(MemberRequest.remove(requireNonNull(call.nodeId)), timeout);
+                case LEAD -> admin.transferLeadership(requireNonNull(call.nodeId), timeout);
+                case TRANSACTIONS -> admin.transactions();
+                case ROLLBACK -> admin.rollBack(requireNonNull(call.transaction));
+            };
+            return new Answer(null, false, result);
+        } catch (RuntimeException e) {
+            return new Answer(String.valueOf(e.getMessage()), e instanceof ReplicaException.OutcomeUnknown, null);
+        }
+    }
+}
