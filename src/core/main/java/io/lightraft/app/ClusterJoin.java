@@ -4,6 +4,7 @@ import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.node.api.Member;
+import io.lightraft.node.api.NodeAddresses;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.NodeClient;
@@ -15,7 +16,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class ClusterJoin {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterJoin.class);
-    private static final JsonMapper JSON = new JsonMapper();
     private static final long PAUSE_MILLIS = 2_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** The roles of a node that may have to be added: it is no member, or has no data yet. */
@@ -107,7 +106,7 @@ final class ClusterJoin {
                 }
                 return false;
             }
-            JsonNode members = JSON.readTree(nodes.body()).path("nodes");
+            JsonNode members = JsonMapper.shared().readTree(nodes.body()).path("nodes");
             if (members.valueStream().noneMatch(member -> member.path("leader").asBoolean())) {
                 return false;
             }
@@ -117,11 +116,7 @@ final class ClusterJoin {
                 return true;
             }
             HttpResponse<String> added = send(request(other, "/admin/members")
-                    .POST(BodyPublishers.ofString(JSON.writeValueAsString(Map.of(
-                            "nodeId", self.nodeId(),
-                            "clientAddress", self.clientAddress(),
-                            "rpcAddress", self.rpcAddress(),
-                            "httpAddress", self.httpAddress())))));
+                    .POST(BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(NodeAddresses.of(self)))));
             logAnswer(added);
             return added.statusCode() == 200;
         } catch (IOException | RuntimeException noAnswer) {

@@ -68,7 +68,7 @@ public final class ConfigFile {
         String text = content.startsWith("\uFEFF") ? content.substring(1) : content;
         CountingReader reader = new CountingReader(text);
         try {
-            JsonNode values = new JsonMapper().valueToTree(plain(new TomlParser().parse(reader)));
+            JsonNode values = JsonMapper.shared().valueToTree(plain(new TomlParser().parse(reader)));
             return new ConfigFile(new TomlBlock(file, lines(text), "", values)).cluster();
         } catch (ParsingException e) {
             throw new StartupException(file + ":" + reader.line + ": not valid TOML: "

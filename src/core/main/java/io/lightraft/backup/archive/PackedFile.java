@@ -22,7 +22,6 @@ final class PackedFile {
     private static final String FIRST_LINE = "Lightraft backup ";
     private static final int MAX_HEAD_BYTES = 1 << 20;
     private static final int BUFFER_BYTES = 64 << 10;
-    private static final JsonMapper JSON = new JsonMapper();
 
     private PackedFile() {}
 
@@ -38,7 +37,7 @@ final class PackedFile {
                 def.setLevel(Deflater.BEST_SPEED);
             }
         });
-        byte[] json = JSON.writeValueAsBytes(head);
+        byte[] json = JsonMapper.shared().writeValueAsBytes(head);
         packed.writeInt(json.length);
         packed.write(json);
         return packed;
@@ -51,7 +50,7 @@ final class PackedFile {
             throw new IOException("its header is damaged");
         }
         try {
-            return JSON.readValue(unpacked.readNBytes(length), type);
+            return JsonMapper.shared().readValue(unpacked.readNBytes(length), type);
         } catch (JacksonException e) {
             throw new IOException("its header is damaged: " + e.getOriginalMessage(), e);
         }

@@ -44,7 +44,6 @@ public final class ContinuousBackup implements AutoCloseable {
     public static final String REPORT_PATH = "/raft/backup";
 
     private static final Logger logger = LoggerFactory.getLogger(ContinuousBackup.class);
-    private static final JsonMapper JSON = new JsonMapper();
     private static final long POLL_MILLIS = 1000;
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
 
@@ -193,7 +192,9 @@ public final class ContinuousBackup implements AutoCloseable {
 
     private void report(NodeId other, LeaderReport word) {
         try {
-            Answer answer = JSON.readValue(peers.call(other, JSON.writeValueAsBytes(word), PEER_TIMEOUT), Answer.class);
+            Answer answer = JsonMapper.shared()
+                    .readValue(
+                            peers.call(other, JsonMapper.shared().writeValueAsBytes(word), PEER_TIMEOUT), Answer.class);
             if (answer.copy() != null) {
                 copies.receive(other, answer.copy());
             }
@@ -205,7 +206,7 @@ public final class ContinuousBackup implements AutoCloseable {
     /** Handles the leader's report, and answers with this node's latest {@link CopyReport}. */
     public byte[] handle(NodeId from, byte[] json) throws IOException {
         try {
-            LeaderReport word = JSON.readValue(json, LeaderReport.class);
+            LeaderReport word = JsonMapper.shared().readValue(json, LeaderReport.class);
             reported = word.status();
             saver.leaderSavesTo(word.status().branch());
             reportedNanos = System.nanoTime();
@@ -213,7 +214,7 @@ public final class ContinuousBackup implements AutoCloseable {
             if (word.copy() != null) {
                 maker.make(word.copy());
             }
-            return JSON.writeValueAsBytes(new Answer(maker.latest()));
+            return JsonMapper.shared().writeValueAsBytes(new Answer(maker.latest()));
         } catch (JacksonException e) {
             throw new IOException("can't parse the backup status sent by the leader", e);
         }

@@ -41,7 +41,6 @@ public final class Users {
 
     static final int ID_BYTES = 6;
     static final int SECRET_BYTES = 32;
-    private static final JsonMapper JSON = new JsonMapper();
 
     /** Changes to a user's limits; see {@link UserLimits}. A null component keeps the current value. */
     public record Limits(@Nullable Integer workMs, @Nullable Integer statements) {
@@ -126,9 +125,10 @@ public final class Users {
             Map<String, StoredToken> tokens = new LinkedHashMap<>();
             now.forEach((name, value) -> {
                 if (name.startsWith(USER)) {
-                    users.put(name.substring(USER.length()), JSON.readValue(value, StoredUser.class));
+                    users.put(name.substring(USER.length()), JsonMapper.shared().readValue(value, StoredUser.class));
                 } else if (name.startsWith(TOKEN)) {
-                    tokens.put(name.substring(TOKEN.length()), JSON.readValue(value, StoredToken.class));
+                    tokens.put(
+                            name.substring(TOKEN.length()), JsonMapper.shared().readValue(value, StoredToken.class));
                 }
             });
             last = new Accounts(now, users, tokens);
@@ -257,8 +257,9 @@ public final class Users {
         String hash = password != null ? bcrypt.encode(password) : before == null ? null : before.passwordHash();
         registrar.register(
                 USER + name,
-                JSON.writeValueAsString(
-                        new StoredUser(role, hash, limits.withDefaults(before == null ? null : before.limits()))),
+                JsonMapper.shared()
+                        .writeValueAsString(new StoredUser(
+                                role, hash, limits.withDefaults(before == null ? null : before.limits()))),
                 timeout);
         if (password != null) {
             sessions.end(name, timeout);
@@ -284,7 +285,8 @@ public final class Users {
 
     /** Stores a token under this id. A null token removes the stored one. */
     void register(String id, @Nullable StoredToken token, Duration timeout) {
-        registrar.register(TOKEN + id, token == null ? null : JSON.writeValueAsString(token), timeout);
+        registrar.register(
+                TOKEN + id, token == null ? null : JsonMapper.shared().writeValueAsString(token), timeout);
     }
 
     String random(int bytes) {

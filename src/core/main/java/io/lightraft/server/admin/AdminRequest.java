@@ -13,6 +13,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -25,9 +26,8 @@ record AdminRequest(ServerRequest request) {
     private static final int MAX_NODE_ID = 9999;
     private static final int MAX_BODY_BYTES = 64 << 10;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
+    private static final ObjectReader JSON =
+            JsonMapper.shared().reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
     Duration timeout() {
         return timeoutOr(DEFAULT_TIMEOUT);

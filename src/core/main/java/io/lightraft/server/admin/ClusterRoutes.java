@@ -1,12 +1,11 @@
 package io.lightraft.server.admin;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.server.access.SessionTokens;
 import io.lightraft.server.access.User;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.server.console.ClusterView;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
@@ -18,6 +17,13 @@ import org.springframework.web.server.ResponseStatusException;
  * hours. Other programs may use them, too.
  */
 final class ClusterRoutes {
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record LoginResult(
+            String role,
+            @Nullable String name,
+            @Nullable String token,
+            @Nullable String expires) {}
 
     private final ClusterView view;
     private final SessionTokens sessions;
@@ -38,15 +44,15 @@ final class ClusterRoutes {
     private Object login(AdminRequest request) {
         refuseToken(request.request().headers().firstHeader(HttpHeaders.AUTHORIZATION));
         User user = User.of(request.request().servletRequest());
-        Map<String, Object> answer = new LinkedHashMap<>();
-        answer.put("role", (user == null ? UserRole.ADMIN : user.role()).toString());
-        if (user != null) {
-            SessionTokens.LoginSession session = sessions.begin(user.name());
-            answer.put("name", user.name());
-            answer.put("token", session.token());
-            answer.put("expires", session.expires().toString());
+        if (user == null) {
+            return new LoginResult(UserRole.ADMIN.toString(), null, null, null);
         }
-        return answer;
+        SessionTokens.LoginSession session = sessions.begin(user.name());
+        return new LoginResult(
+                user.role().toString(),
+                user.name(),
+                session.token(),
+                session.expires().toString());
     }
 
     /** Refuses a login by token. Otherwise a leaked token would outlive its removal, in the tokens created with it. */

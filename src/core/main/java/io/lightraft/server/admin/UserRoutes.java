@@ -6,10 +6,7 @@ import io.lightraft.server.access.Users.Limits;
 import io.lightraft.server.access.Users.UserDescription;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
@@ -20,6 +17,15 @@ final class UserRoutes {
 
     private static final int USUAL_DAYS = 365;
     private static final int MAX_DAYS = 36_500;
+
+    record UserList(List<UserInfo> users) {}
+
+    record UserInfo(
+            String name, String role, boolean hasPassword, long workMs, int statements, List<TokenInfo> tokens) {}
+
+    record TokenInfo(String id, String expires) {}
+
+    record NewToken(String token) {}
 
     private final Users users;
 
@@ -42,23 +48,23 @@ final class UserRoutes {
                 }));
     }
 
-    private Object list() {
-        List<Map<String, Object>> all = new ArrayList<>();
-        users.describe().forEach((name, user) -> all.add(describe(name, user)));
-        return Map.of("users", all);
+    private UserList list() {
+        return new UserList(users.describe().entrySet().stream()
+                .map(user -> describe(user.getKey(), user.getValue()))
+                .toList());
     }
 
-    private static Map<String, Object> describe(String name, UserDescription user) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", name);
-        fields.put("role", user.role().toString());
-        fields.put("hasPassword", user.hasPassword());
-        fields.put("workMs", user.limits().workMs());
-        fields.put("statements", user.limits().statements());
-        List<Map<String, Object>> tokens = new ArrayList<>();
-        user.tokens().forEach((id, expires) -> tokens.add(Map.of("id", id, "expires", expires.toString())));
-        fields.put("tokens", tokens);
-        return fields;
+    private static UserInfo describe(String name, UserDescription user) {
+        List<TokenInfo> tokens = user.tokens().entrySet().stream()
+                .map(token -> new TokenInfo(token.getKey(), token.getValue().toString()))
+                .toList();
+        return new UserInfo(
+                name,
+                user.role().toString(),
+                user.hasPassword(),
+                user.limits().workMs(),
+                user.limits().statements(),
+                tokens);
     }
 
     private Object save(AdminRequest request) throws IOException {
@@ -108,6 +114,6 @@ final class UserRoutes {
             throw Problem.badRequest("days must be a number from 1 to " + MAX_DAYS + ".");
         }
         Duration life = Duration.ofDays(days.asInt(USUAL_DAYS));
-        return Map.of("token", users.newToken(request.path("name"), life, request.timeout()));
+        return new NewToken(users.newToken(request.path("name"), life, request.timeout()));
     }
 }

@@ -26,7 +26,6 @@ public final class NodeQuestions {
      */
     record SlowAnswer(@Nullable Long slowMillis, List<SlowStatement> statements) {}
 
-    private final JsonMapper json = new JsonMapper();
     private final NodeReporter reporter;
     private final RequestLog requests;
 
@@ -36,7 +35,7 @@ public final class NodeQuestions {
     }
 
     byte[] ask(Question question) {
-        return json.writeValueAsBytes(new Request(question));
+        return JsonMapper.shared().writeValueAsBytes(new Request(question));
     }
 
     /**
@@ -46,8 +45,10 @@ public final class NodeQuestions {
      */
     public byte[] answer(byte[] request) throws IOException {
         try {
-            return json.writeValueAsBytes(
-                    answer(json.readValue(request, Request.class).question()));
+            return JsonMapper.shared()
+                    .writeValueAsBytes(answer(JsonMapper.shared()
+                            .readValue(request, Request.class)
+                            .question()));
         } catch (RuntimeException e) {
             throw new IOException("this release can't answer the status request: " + e.getMessage(), e);
         }
@@ -67,7 +68,7 @@ public final class NodeQuestions {
 
     <A> A read(byte[] answer, Class<A> type) throws IOException {
         try {
-            return json.readValue(answer, type);
+            return JsonMapper.shared().readValue(answer, type);
         } catch (RuntimeException e) {
             throw new IOException("this release can't parse the other node's status: " + e.getMessage(), e);
         }

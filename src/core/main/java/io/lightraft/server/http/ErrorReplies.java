@@ -2,8 +2,6 @@ package io.lightraft.server.http;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.apache.catalina.Valve;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
@@ -20,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ErrorReplies extends ErrorReportValve {
 
-    private static final JsonMapper JSON = new JsonMapper();
+    private record Details(String type, String title, int status, String detail) {}
 
     static void install(StandardContext context) {
         StandardHost host = (StandardHost) context.getParent();
@@ -39,15 +37,12 @@ final class ErrorReplies extends ErrorReportValve {
             return;
         }
         HttpStatus known = HttpStatus.resolve(status);
-        Map<String, Object> details = new LinkedHashMap<>();
-        details.put("type", "about:blank");
-        details.put("title", known == null ? "Error" : known.getReasonPhrase());
-        details.put("status", status);
-        details.put("detail", detail(status, request));
+        Details details = new Details(
+                "about:blank", known == null ? "Error" : known.getReasonPhrase(), status, detail(status, request));
         try {
             FrontServlet.addCommonHeaders(response);
             response.setContentType("application/problem+json");
-            response.getOutputStream().write(JSON.writeValueAsBytes(details));
+            response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(details));
             response.finishResponse();
         } catch (IOException | IllegalStateException e) {
             // The client has gone.
@@ -71,7 +66,7 @@ final class ErrorReplies extends ErrorReportValve {
             case 413 -> "the body is too long. Send fewer statements at once.";
             case 414, 431 -> "request headers too large. Send long SQL in the body.";
             case 415 -> "unsupported Content-Type. Send application/json.";
-            case 501 -> "the request uses an unsupported HTTP feature. Send the body without a transfer" + " encoding.";
+            case 501 -> "the request uses an unsupported HTTP feature. Send the body without a transfer encoding.";
             case 503 -> "this node is stopping, or not started yet. Use another node.";
             case 505 -> "unsupported HTTP version. Use HTTP/1.1.";
             default ->

@@ -20,6 +20,7 @@ import java.util.List;
 import org.apache.coyote.BadRequestException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -35,8 +36,7 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
     static final String NOTES = "Lightraft-Notes";
 
     private static final int MAX_HEADER_CHARS = 4_000;
-    private static final JsonMapper JSON =
-            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+    private static final ObjectWriter JSON = JsonMapper.shared().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
     private final Loads loads;
     private final ClientWatch clients;

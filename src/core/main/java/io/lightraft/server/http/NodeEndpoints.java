@@ -1,5 +1,6 @@
 package io.lightraft.server.http;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.access.User;
@@ -13,12 +14,14 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,7 +31,50 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class NodeEndpoints {
 
-    private static final JsonMapper JSON = new JsonMapper();
+    // The components have rqlite's field names.
+
+    private record NodeInfo(
+            String id,
+            String api_addr,
+            String addr,
+            String version,
+            boolean voter,
+            boolean reachable,
+            boolean leader) {}
+
+    private record NodeList(Collection<NodeInfo> nodes) {}
+
+    private record Status(
+            Map<String, String> build,
+            Map<String, String> os,
+            Map<String, String> runtime,
+            Map<String, String> http,
+            Uptime node,
+            Map<String, List<String>> extensions,
+            Store store) {}
+
+    private record Uptime(String start_time, String uptime) {}
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record Store(
+            String node_id,
+            @Nullable String addr,
+            Leader leader,
+            boolean ready,
+            long fsm_index,
+            long db_applied_index,
+            Raft raft,
+            Map<String, String> sqlite3) {}
+
+    private record Leader(String node_id, String addr) {}
+
+    private record Raft(
+            String state,
+            boolean voter,
+            long commit_index,
+            long applied_index,
+            long last_log_index,
+            long last_snapshot_index) {}
 
     private final Supplier<ReplicaStatus> status;
     private final SqlEngine engine;
@@ -43,21 +89,21 @@ final class NodeEndpoints {
      * none.
      */
     void status(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
-        Object part = describe(status.get(), User.of(request) != null);
+        JsonNode part = JsonMapper.shared().valueToTree(describe(status.get(), User.of(request) != null));
         String key = query.get("key");
         for (String name : key == null ? new String[0] : key.split("\\.")) {
-            part = part instanceof Map<?, ?> map && map.containsKey(name) ? map.get(name) : Map.of();
+            part = part.has(name) ? part.get(name) : JsonMapper.shared().createObjectNode();
         }
         answer(query, response, part);
     }
 
     /** {@code GET /nodes}: the voters by id. {@code nonvoters} adds the other members; {@code ver=2} gives a list. */
     void nodes(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
-        Map<String, Object> nodes = new TreeMap<>();
+        Map<String, NodeInfo> nodes = new TreeMap<>();
         members()
                 .filter(member -> member.voter() || query.has("nonvoters"))
                 .forEach(member -> nodes.put(id(member), describe(member, request.getScheme())));
-        answer(query, response, "2".equals(query.get("ver")) ? Map.of("nodes", nodes.values()) : nodes);
+        answer(query, response, "2".equals(query.get("ver")) ? new NodeList(nodes.values()) : nodes);
     }
 
     void leader(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
@@ -73,7 +119,9 @@ final class NodeEndpoints {
     }
 
     private static void answer(QueryString query, HttpServletResponse response, Object value) throws IOException {
-        ObjectWriter writer = query.has("pretty") ? JSON.writerWithDefaultPrettyPrinter() : JSON.writer();
+        ObjectWriter writer = query.has("pretty")
+                ? JsonMapper.shared().writerWithDefaultPrettyPrinter()
+                : JsonMapper.shared().writer();
         response.setContentType("application/json; charset=utf-8");
         response.getOutputStream().write(writer.writeValueAsBytes(value));
     }
@@ -85,78 +133,53 @@ final class NodeEndpoints {
     /**
      * @param scheme the scheme of this port, which is the same on all nodes
      */
-    private static Map<String, Object> describe(MemberStatus member, String scheme) {
-        Map<String, Object> node = new LinkedHashMap<>();
-        node.put("id", id(member));
-        node.put("api_addr", scheme + "://" + member.member().httpAddress());
-        node.put("addr", member.member().rpcAddress());
-        node.put("version", FrontServlet.API_VERSION);
-        node.put("voter", member.voter());
-        node.put("reachable", !Boolean.FALSE.equals(member.reachable()));
-        node.put("leader", member.leader());
-        return node;
+    private static NodeInfo describe(MemberStatus member, String scheme) {
+        return new NodeInfo(
+                id(member),
+                scheme + "://" + member.member().httpAddress(),
+                member.member().rpcAddress(),
+                FrontServlet.API_VERSION,
+                member.voter(),
+                !Boolean.FALSE.equals(member.reachable()),
+                member.leader());
     }
 
-    private Map<String, Object> describe(ReplicaStatus now, boolean hasUsers) {
+    private Status describe(ReplicaStatus now, boolean hasUsers) {
         Instant start =
                 Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime());
-        return Map.of(
-                "build", Map.of("version", FrontServlet.API_VERSION),
-                "os", Map.of(),
-                "runtime", Map.of("java", Runtime.version().toString()),
-                "http", Map.of("auth", hasUsers ? "enabled" : "disabled"),
-                "node",
-                        Map.of(
-                                "start_time",
-                                start.toString(),
-                                "uptime",
-                                Duration.between(start, Instant.now()).toSeconds() + "s"),
-                "extensions", Map.of("names", List.of()),
-                "store", store(now));
+        return new Status(
+                Map.of("version", FrontServlet.API_VERSION),
+                Map.of(),
+                Map.of("java", Runtime.version().toString()),
+                Map.of("auth", hasUsers ? "enabled" : "disabled"),
+                new Uptime(
+                        start.toString(), Duration.between(start, Instant.now()).toSeconds() + "s"),
+                Map.of("names", List.of()),
+                store(now));
     }
 
-    private Map<String, Object> store(ReplicaStatus now) {
-        Map<String, Object> leader = new LinkedHashMap<>(Map.of("node_id", "", "addr", ""));
-        Map<String, Object> store = new LinkedHashMap<>();
-        store.put("node_id", String.valueOf(now.nodeId()));
-        now.members().forEach(member -> {
-            if (member.member().nodeId().equals(now.nodeId())) {
-                store.put("addr", member.member().rpcAddress());
-            }
-            if (member.leader()) {
-                leader.put("node_id", id(member));
-                leader.put("addr", member.member().rpcAddress());
-            }
-        });
-        store.put("leader", leader);
-        store.put("ready", now.ready());
-        store.put("fsm_index", now.lastApplied());
-        store.put("db_applied_index", now.lastApplied());
-        store.put("raft", raft(now));
-        store.put("sqlite3", Map.of("fk_constraints", enforcesForeignKeys() ? "enabled" : "disabled"));
-        return store;
-    }
-
-    private static Map<String, Object> raft(ReplicaStatus now) {
-        return Map.of(
-                "state",
-                switch (now.role()) {
-                    case LEADER -> "Leader";
-                    case CANDIDATE, PRE_CANDIDATE -> "Candidate";
-                    default -> "Follower";
-                },
-                "voter",
-                now.members().stream()
-                        .anyMatch(member ->
-                                member.voter() && member.member().nodeId().equals(now.nodeId())),
-                "commit_index",
-                now.commitIndex(),
-                "applied_index",
+    private Store store(ReplicaStatus now) {
+        MemberStatus self = null;
+        Leader leader = new Leader("", "");
+        for (MemberStatus member : now.members()) {
+            self = member.member().nodeId().equals(now.nodeId()) ? member : self;
+            leader = member.leader() ? new Leader(id(member), member.member().rpcAddress()) : leader;
+        }
+        String state = switch (now.role()) {
+            case LEADER -> "Leader";
+            case CANDIDATE, PRE_CANDIDATE -> "Candidate";
+            default -> "Follower";
+        };
+        boolean voter = self != null && self.voter();
+        return new Store(
+                String.valueOf(now.nodeId()),
+                self == null ? null : self.member().rpcAddress(),
+                leader,
+                now.ready(),
                 now.lastApplied(),
-                "last_log_index",
-                now.lastLogIndex(),
-                "last_snapshot_index",
-                now.snapshotIndex());
+                now.lastApplied(),
+                new Raft(state, voter, now.commitIndex(), now.lastApplied(), now.lastLogIndex(), now.snapshotIndex()),
+                Map.of("fk_constraints", enforcesForeignKeys() ? "enabled" : "disabled"));
     }
 
     private boolean enforcesForeignKeys() {

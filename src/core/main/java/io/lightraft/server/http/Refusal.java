@@ -2,13 +2,12 @@ package io.lightraft.server.http;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Answers a request that is refused before it reaches its handler, for lack of a login or a role, say. */
 final class Refusal {
 
-    private static final JsonMapper JSON = new JsonMapper();
+    private record Body(String message, String error, String code) {}
 
     private Refusal() {}
 
@@ -20,8 +19,7 @@ final class Refusal {
     static boolean send(HttpServletResponse response, int status, String code, String message) throws IOException {
         response.setStatus(status);
         response.setContentType("application/json");
-        response.getOutputStream()
-                .write(JSON.writeValueAsBytes(Map.of("message", message, "error", message, "code", code)));
+        response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(new Body(message, message, code)));
         return false;
     }
 }
