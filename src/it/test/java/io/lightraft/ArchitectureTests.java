@@ -305,6 +305,7 @@ class ArchitectureTests {
                     ROOT + "common..",
                     ROOT + "backup.store..",
                     ROOT + "server..",
+                    ROOT + "app",
                     ROOT + "cli..")
             .should()
             .dependOnClassesThat()

@@ -11,13 +11,13 @@ import io.lightraft.server.NodeClient;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Users;
 import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
+import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import okhttp3.Call;
+import okhttp3.Headers;
+import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +34,7 @@ final class ClusterJoin {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterJoin.class);
     private static final long PAUSE_MILLIS = 2_000;
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final long TIMEOUT_SECONDS = 10;
     /** The roles of a node that may have to be added: it is no member, or has no data yet. */
     private static final Set<NodeRole> OUTSIDE = Set.of(NodeRole.BLANK, NodeRole.REMOVED);
 
@@ -44,7 +44,7 @@ final class ClusterJoin {
     private final NodeClient client;
     private final @Nullable String password;
     private final Thread thread;
-    private String lastRefusal = "";
+    private final Set<String> refusals = new HashSet<>();
 
     /**
      * @param password the first user's password; null if no login is required
@@ -87,7 +87,7 @@ final class ClusterJoin {
         }
     }
 
-    private void askAnyMember() throws InterruptedException {
+    private void askAnyMember() {
         for (Member other : cluster.members()) {
             if (!other.nodeId().equals(self.nodeId()) && ask(other)) {
                 return;
@@ -96,55 +96,46 @@ final class ClusterJoin {
     }
 
     /** Asks another node to add this one if needed. Returns whether this node is a member now, in that node's view. */
-    private boolean ask(Member other) throws InterruptedException {
+    private boolean ask(Member other) {
         try {
-            HttpResponse<String> nodes =
-                    send(request(other, "/nodes?nonvoters&ver=2").GET());
-            if (nodes.statusCode() != 200) {
-                if (nodes.statusCode() < 500) { // a wrong password, for example
-                    logAnswer(nodes);
-                }
-                return false;
-            }
-            JsonNode members = JsonMapper.shared().readTree(nodes.body()).path("nodes");
+            JsonNode members =
+                    send(other, "GET", "/nodes?nonvoters&ver=2", new byte[0]).path("nodes");
             if (members.valueStream().noneMatch(member -> member.path("leader").asBoolean())) {
                 return false;
             }
+            String id = self.nodeId().toString();
             if (members.valueStream()
-                    .anyMatch(member ->
-                            member.path("id").asString().equals(self.nodeId().toString()))) {
+                    .anyMatch(member -> member.path("id").asString().equals(id))) {
                 return true;
             }
-            HttpResponse<String> added = send(request(other, "/admin/members")
-                    .POST(BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(NodeAddresses.of(self)))));
-            logAnswer(added);
-            return added.statusCode() == 200;
+            send(other, "POST", "/admin/members", JsonMapper.shared().writeValueAsBytes(NodeAddresses.of(self)));
+            log.info("this node has joined the cluster");
+            return true;
         } catch (IOException | RuntimeException noAnswer) {
             log.debug("cannot send a join request to node {}: {}", other.nodeId(), noAnswer.toString());
             return false;
         }
     }
 
-    private void logAnswer(HttpResponse<String> answer) {
-        if (answer.statusCode() == 200) {
-            log.info("this node has joined the cluster");
-        } else if (!answer.body().equals(lastRefusal)) {
-            lastRefusal = answer.body();
-            // These are temporary: another node is being added, or the leader is changing.
-            boolean passes = answer.statusCode() == 409 || answer.statusCode() >= 500;
-            log.atLevel(passes ? Level.INFO : Level.WARN).log("this node cannot join the cluster yet: {}", lastRefusal);
-        }
-    }
-
-    private HttpRequest.Builder request(Member other, String path) throws IOException {
-        HttpRequest.Builder request = client.to(other.httpAddress(), path);
+    /** Returns the answer to a call. A refusal is logged once, and thrown. */
+    private JsonNode send(Member other, String method, String path, byte[] body) throws IOException {
+        Headers.Builder headers = new Headers.Builder();
         if (password != null) {
-            request.header("Authorization", Login.basicHeader(Users.FIRST, password));
+            headers.add("Authorization", Login.basicHeader(Users.FIRST, password));
         }
-        return request;
-    }
-
-    private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        return client.http().send(request.timeout(TIMEOUT).build(), BodyHandlers.ofString());
+        Call call = client.call(other.httpAddress(), method, path, headers, body);
+        call.timeout().timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        try (Response answer = call.execute()) {
+            String text = answer.body().string();
+            if (answer.code() == 200) {
+                return JsonMapper.shared().readTree(text);
+            }
+            if (refusals.add(text)) {
+                // These are temporary: another node is being added, or the leader is changing.
+                boolean passes = answer.code() == 409 || answer.code() >= 500;
+                log.atLevel(passes ? Level.INFO : Level.WARN).log("this node cannot join the cluster yet: {}", text);
+            }
+            throw new IOException("status " + answer.code());
+        }
     }
 }

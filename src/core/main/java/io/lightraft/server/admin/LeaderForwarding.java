@@ -4,20 +4,20 @@ import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.NodeClient;
 import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
+import okhttp3.Call;
+import okhttp3.Headers;
+import okhttp3.Response;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.function.HandlerFunction;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** Forwards a request to the leader, and returns its answer. */
+/** Forwards a request to the leader's http port, and returns its answer. */
 final class LeaderForwarding {
 
     /**
@@ -50,18 +50,13 @@ final class LeaderForwarding {
             throw unavailable("the leader is changing. Nothing was done; retry.");
         }
         byte[] body = new AdminRequest(request).body();
-        try {
-            HttpRequest forwarded = client.toSamePath(leader, request.servletRequest())
-                    .timeout(timeout.plus(TIMEOUT_MARGIN))
-                    .header(HOPS_HEADER, String.valueOf(hops + 1))
-                    .method(request.method().name(), BodyPublishers.ofByteArray(body))
-                    .build();
-            HttpResponse<byte[]> answer = client.http().send(forwarded, BodyHandlers.ofByteArray());
-            return ServerResponse.status(answer.statusCode())
-                    .header(
-                            "Content-Type",
-                            answer.headers().firstValue("Content-Type").orElse("application/json"))
-                    .body(answer.body());
+        Headers.Builder headers = new Headers.Builder().add(HOPS_HEADER, String.valueOf(hops + 1));
+        Call call = client.forward(leader, request.servletRequest(), headers, body);
+        call.timeout().timeout(timeout.plus(TIMEOUT_MARGIN).toMillis(), TimeUnit.MILLISECONDS);
+        try (Response answer = call.execute()) {
+            return ServerResponse.status(answer.code())
+                    .header("Content-Type", answer.header("Content-Type", "application/json"))
+                    .body(answer.body().bytes());
         } catch (SSLHandshakeException e) {
             throw new ResponseStatusException(
                     HttpStatus.BAD_GATEWAY,
