@@ -31,12 +31,16 @@ class AccessConfiguration {
 
     @Bean
     Users users(
-            ClusterConfig cluster, SqliteStateMachine stateMachine, Supplier<ReplicaStatus> status, Database database) {
+            ClusterConfig cluster,
+            SqliteStateMachine stateMachine,
+            Supplier<ReplicaStatus> status,
+            Database database,
+            NodeOptions options) {
         return new Users(
                 stateMachine::registry,
                 () -> status.get().role() == NodeRole.BLANK,
                 database.commands()::register,
-                SecurityFiles.adminPassword(cluster.security()));
+                SecurityFiles.adminPassword(cluster.security(), options.howTo()));
     }
 
     @Bean

@@ -56,8 +56,13 @@ class HttpConfiguration {
 
     @Bean(initMethod = "start", destroyMethod = "stop")
     ClusterJoin clusterJoin(
-            ClusterConfig cluster, NodeConfig node, Supplier<ReplicaStatus> status, NodeClient nodeClient) {
-        return new ClusterJoin(cluster, node, status, nodeClient, SecurityFiles.adminPassword(cluster.security()));
+            ClusterConfig cluster,
+            NodeConfig node,
+            Supplier<ReplicaStatus> status,
+            NodeClient nodeClient,
+            NodeOptions options) {
+        return new ClusterJoin(
+                cluster, node, status, nodeClient, SecurityFiles.adminPassword(cluster.security(), options.howTo()));
     }
 
     @Bean

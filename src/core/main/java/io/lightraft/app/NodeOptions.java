@@ -1,5 +1,6 @@
 package io.lightraft.app;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.server.RequestMemory;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -14,6 +15,7 @@ import org.springframework.context.ApplicationContext;
  * @param requests the memory for large requests, shared by all nodes of a process
  * @param ports the ports that the node opens
  * @param mayUpgrade see {@link io.lightraft.node.api.ReplicaConfig#mayUpgrade}
+ * @param howTo the advice that the node's messages give
  * @param onFailure called once, on one of the node's threads, when the node can't continue; must not wait for the node
  *     to stop
  * @param parent the parent of the node's Spring context, or null
@@ -23,6 +25,7 @@ public record NodeOptions(
         RequestMemory requests,
         Set<Port> ports,
         IntPredicate mayUpgrade,
+        HowTo howTo,
         Consumer<Throwable> onFailure,
         @Nullable ApplicationContext parent) {
 

@@ -25,8 +25,8 @@ class PeerConfiguration {
 
     @Bean
     @Nullable
-    Tls peerTls(ClusterConfig cluster) {
-        return SecurityFiles.peerTls(cluster.security());
+    Tls peerTls(ClusterConfig cluster, NodeOptions options) {
+        return SecurityFiles.peerTls(cluster.security(), options.howTo());
     }
 
     @Bean
@@ -36,7 +36,8 @@ class PeerConfiguration {
             UUID incarnation,
             SqliteStateMachine stateMachine,
             DurableLog log,
-            @Nullable Tls peerTls) {
+            @Nullable Tls peerTls,
+            NodeOptions options) {
         String version = String.valueOf(Replica.class.getPackage().getImplementationVersion());
         TransportConfig config = TransportConfig.of(
                 cluster.name(),
@@ -45,6 +46,6 @@ class PeerConfiguration {
                 incarnation,
                 cluster.raft().electionTimeoutMs());
         Lineage lineage = new Lineage(() -> log.lastIndex() == 0 ? Lineage.NONE : stateMachine.lineage());
-        return new HttpTransport(config.withLineage(lineage), peerTls);
+        return new HttpTransport(config.withLineage(lineage), peerTls, options.howTo());
     }
 }

@@ -53,7 +53,7 @@ class ReplicaConfiguration {
                 timings.electionTimeoutMs(),
                 timings.logEntries());
         return new Replica<>(
-                config.withUpgrades(options.mayUpgrade()).withVerifyInterval(timings.verifyIntervalMs()),
+                config.with(options.mayUpgrade(), timings.verifyIntervalMs(), options.howTo()),
                 incarnation,
                 stateMachine,
                 quarantine,

@@ -26,13 +26,13 @@ final class SecurityFiles {
     private SecurityFiles() {}
 
     /** Returns the TLS setup between nodes, or null if nodes trust whoever connects. */
-    static @Nullable Tls peerTls(SecurityConfig security) {
+    static @Nullable Tls peerTls(SecurityConfig security, HowTo howTo) {
         String secretFile = security.secretFile();
         return secretFile == null
                 ? ofFiles("[peerTls]", security.peerTls())
                 : read(
-                        HowTo.NAME_SECRET.toString(),
-                        () -> Tls.of(Files.readString(Path.of(secretFile)).strip()));
+                        howTo.secretSetting(),
+                        () -> Tls.of(Files.readString(Path.of(secretFile)).strip(), howTo));
     }
 
     /** Returns the TLS setup for clients, or null if clients connect without encryption. */
@@ -41,12 +41,12 @@ final class SecurityFiles {
     }
 
     /** Returns the first user's password, or null if none is configured. */
-    static @Nullable String adminPassword(SecurityConfig security) {
+    static @Nullable String adminPassword(SecurityConfig security, HowTo howTo) {
         String file = security.adminPasswordFile();
         if (file == null) {
             return null;
         }
-        String setting = HowTo.NAME_PASSWORD.toString();
+        String setting = howTo.passwordSetting();
         String password = read(setting, () -> Files.readString(Path.of(file)).strip());
         if (password.length() < MIN_PASSWORD) {
             throw new StartupException(

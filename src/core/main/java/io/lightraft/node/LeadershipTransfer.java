@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class LeadershipTransfer {
 
     private final Raft raft;
+    private final HowTo howTo;
     private final LongPredicate connected;
 
     private long target;
     private @Nullable CompletableFuture<Void> future;
     private LoopDeadline deadline = LoopDeadline.NEVER;
 
-    LeadershipTransfer(Raft raft, LongPredicate connected) {
+    LeadershipTransfer(Raft raft, LongPredicate connected, HowTo howTo) {
+        this.howTo = howTo;
         this.raft = raft;
         this.connected = connected;
     }
@@ -39,7 +41,7 @@ final class LeadershipTransfer {
         long successor = to == 0 ? bestSuccessor() : to;
         if (to != 0 && !raft.confState().voters().contains(to)) {
             answer.completeExceptionally(new ReplicaException.Rejected(
-                    "node " + NodeId.ofRaftId(to) + " is no voter. See " + HowTo.SEE_MEMBERS + "."));
+                    "node " + NodeId.ofRaftId(to) + " is no voter. See " + howTo.listMembers() + "."));
         } else if (successor == 0) {
             answer.completeExceptionally(
                     new ReplicaException.Busy("no other voter can be reached. Start one, and ask again."));
@@ -80,7 +82,7 @@ final class LeadershipTransfer {
                     + " Node " + NodeId.ofRaftId(raft.id()) + " goes on leading."));
         } else if (deadline.hasPassedAt(nowMillis)) {
             waiting.completeExceptionally(new ReplicaException.OutcomeUnknown(
-                    "no new leader was known in time. See " + HowTo.SEE_MEMBERS + " before you ask again."));
+                    "no new leader was known in time. See " + howTo.listMembers() + " before you ask again."));
         } else {
             return;
         }

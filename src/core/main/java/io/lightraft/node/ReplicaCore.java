@@ -131,7 +131,7 @@ public final class ReplicaCore<R> {
         SplittableRandom random =
                 new SplittableRandom(incarnation.getMostSignificantBits() ^ incarnation.getLeastSignificantBits());
         this.raft = new Raft(CoreSettings.of(config, applied, random.nextLong()), log, listener);
-        this.members = new Members(config.members(), applied.members());
+        this.members = new Members(config.members(), applied.members(), config.howTo());
         this.bootstrap =
                 new ClusterBootstrap(raft, config, incarnation, log.initialHardState(), leastIndexToVote, effects);
         this.blankNodes = new BlankNodeAdmission(raft, effects, this::isReady);
@@ -139,9 +139,9 @@ public final class ReplicaCore<R> {
         this.health = new NodeHealth(raft, config, quarantine::reason);
         this.view = new StatusView(config, raft, members, removed, contacts, bootstrap::situation, health::standstill);
         this.membership = new MembershipChanges(raft, members, contacts::isConnected, this::isReady);
-        this.transfer = new LeadershipTransfer(raft, contacts::isConnected);
-        this.divergence =
-                new DivergenceDetector(config.raftId(), raft::confState, hashes, quarantine, this::sendToOthers);
+        this.transfer = new LeadershipTransfer(raft, contacts::isConnected, config.howTo());
+        this.divergence = new DivergenceDetector(
+                config.raftId(), raft::confState, hashes, quarantine, this::sendToOthers, config.howTo());
         this.poison = new PoisonEntry(
                 raft,
                 contacts,

@@ -23,6 +23,7 @@ final class ReplicaEffects implements Effects {
     private record Workers(StorageWorker storage, ApplyWorker<?> apply) {}
 
     private final long self;
+    private final String removedNotice;
     private final Level situationLevel;
     private final Transport transport;
     private final Snapshots snapshots;
@@ -31,6 +32,7 @@ final class ReplicaEffects implements Effects {
 
     ReplicaEffects(ReplicaConfig config, Transport transport, Snapshots snapshots) {
         this.self = config.raftId();
+        this.removedNotice = StatusView.removed(config);
         this.situationLevel = config.isStandalone() ? Level.DEBUG : Level.INFO;
         this.transport = transport;
         this.snapshots = snapshots;
@@ -105,7 +107,7 @@ final class ReplicaEffects implements Effects {
 
     @Override
     public void removed(boolean removed) {
-        log.info(removed ? StatusView.REMOVED : "this node is a member again");
+        log.info(removed ? removedNotice : "this node is a member again");
     }
 
     @Override

@@ -46,7 +46,7 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
         this.core = core;
         this.newestRules = newestRules;
         this.mathFingerprint = mathFingerprint;
-        peerFingerprints = new MathFingerprints(mathFingerprint, alarms);
+        peerFingerprints = new MathFingerprints(mathFingerprint, alarms, core.health.howTo());
         this.appliedIndex = appliedIndex;
         this.snapshots = snapshots;
         this.space = space;

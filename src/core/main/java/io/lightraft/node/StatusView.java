@@ -1,6 +1,5 @@
 package io.lightraft.node;
 
-import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
@@ -20,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes the core's state for operators. Owned by the raft loop. */
 final class StatusView {
-
-    static final String REMOVED =
-            "this node was removed from the cluster; stop it, or add it again with " + HowTo.ADD_MEMBER;
 
     private final ReplicaConfig config;
     private final Raft raft;
@@ -75,7 +71,9 @@ final class StatusView {
                 raft.firstIndex() - 1,
                 ready && !removed && waitsFor == null,
                 null,
-                waitsFor != null ? waitsFor : removed ? REMOVED : impediment != null ? impediment : whyNoLeader(),
+                waitsFor != null
+                        ? waitsFor
+                        : removed ? removed(config) : impediment != null ? impediment : whyNoLeader(),
                 clocks,
                 counts,
                 members);
@@ -90,7 +88,7 @@ final class StatusView {
         }
         ConfState membership = raft.confState();
         if (removedNodes.isRemoved()) {
-            return REMOVED;
+            return removed(config);
         }
         List<Long> blank = blankVoters();
         long reachable = membership.voters().stream()
@@ -134,13 +132,13 @@ final class StatusView {
                 .toList();
     }
 
-    private static String without(List<Long> blank) {
+    private String without(List<Long> blank) {
         if (blank.isEmpty()) {
             return "";
         }
         return ", without " + NodeId.namesOfRaftIds(blank) + ", which "
                 + (blank.size() == 1 ? "has no data. If its disk is" : "have no data. If their disks are")
-                + " lost for good, see " + HowTo.RECOVER;
+                + " lost for good, see " + config.howTo().recover();
     }
 
     private static NodeRole role(Role ofCore) {
@@ -166,5 +164,10 @@ final class StatusView {
 
     private boolean isReachable(long id) {
         return id == raft.id() || contacts.isConnected(id);
+    }
+
+    static String removed(ReplicaConfig config) {
+        return "this node was removed from the cluster; stop it, or add it again with "
+                + config.howTo().addMember();
     }
 }

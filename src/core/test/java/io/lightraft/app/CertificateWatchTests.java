@@ -3,6 +3,7 @@ package io.lightraft.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.app.meter.CertificateMeters;
+import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.tls.Authority;
 import io.lightraft.common.tls.Tls;
@@ -117,7 +118,7 @@ class CertificateWatchTests {
     @Test
     void aSharedSecretNeverRunsOut() throws Exception {
         try (CertificateWatch watch =
-                new CertificateWatch(NodeId.of(0), null, Tls.of("0123456789abcdef0123456789abcdef"))) {
+                new CertificateWatch(NodeId.of(0), null, Tls.of("0123456789abcdef0123456789abcdef", HowTo.SERVER))) {
             assertThat(watch.validities()).isEmpty();
         }
     }

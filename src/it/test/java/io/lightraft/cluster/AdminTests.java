@@ -100,7 +100,7 @@ class AdminTests {
                 .get("detail")
                 .asString();
         assertThat(operations.stream().map(Operation::toString))
-                .containsExactlyInAnyOrder(known.replaceFirst(".*There are: ", "")
+                .containsExactlyInAnyOrder(known.replaceFirst(".*Available calls: ", "")
                         .replaceFirst("\\.$", "")
                         .split(", "));
 

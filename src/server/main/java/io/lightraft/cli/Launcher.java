@@ -11,6 +11,7 @@ import io.lightraft.app.start.Preflight;
 import io.lightraft.app.start.StartupFailure;
 import io.lightraft.app.start.ThisMachine;
 import io.lightraft.cli.command.StartOptions;
+import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.server.RequestMemory;
@@ -200,6 +201,7 @@ public final class Launcher {
                 memory,
                 Set.of(Port.values()),
                 version -> true,
+                HowTo.SERVER,
                 cause -> end(node),
                 settings);
         Node starting = new Node(cluster, node, options);

@@ -11,6 +11,7 @@ import io.lightraft.app.config.SecurityConfig;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.app.start.ThisMachine;
 import io.lightraft.common.HostPort;
+import io.lightraft.common.HowTo;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -27,6 +28,21 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
 
     /** The cluster name. Nodes refuse peers with another name, so it must be the same in all instances. */
     private static final String NAME = "embedded";
+
+    /** What messages tell an application's operator to do. An actuator takes no lists, so they go into a string. */
+    static final HowTo HOW_TO = new HowTo(
+            "lightraft.nodes",
+            "lightraft.secret-file",
+            "lightraft.admin-password-file",
+            "GET /actuator/raft",
+            "POST /actuator/lightraft/add",
+            "POST /actuator/lightraft/leader",
+            "POST /actuator/lightraft/verify",
+            "POST /actuator/lightraft/skip",
+            "docs/embedded.md#without-a-majority",
+            "",
+            "",
+            "\"%s\"");
 
     private static final String FILE_PREFIX = "lightraft";
     private static final String LOOPBACK = "127.0.0.1";

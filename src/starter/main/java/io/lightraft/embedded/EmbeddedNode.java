@@ -90,7 +90,13 @@ public final class EmbeddedNode implements AutoCloseable {
                 cluster.config(),
                 cluster.own(),
                 new NodeOptions(
-                        memory, RequestMemory.ofHeap(1, memory), cluster.ports(), upgrades, onFailure, questions()));
+                        memory,
+                        RequestMemory.ofHeap(1, memory),
+                        cluster.ports(),
+                        upgrades,
+                        EmbeddedCluster.HOW_TO,
+                        onFailure,
+                        questions()));
         driverNode = new EmbeddedDriverNode(() -> engine, threads, readiness, this::changesSchema);
         dataSource = dataSource(properties.jdbc());
         schemaChanges = members.size() == 1

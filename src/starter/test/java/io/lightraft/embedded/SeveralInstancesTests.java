@@ -180,7 +180,8 @@ class SeveralInstancesTests {
                 .as("a refused removal changes nothing, so the leader doesn't add the node again")
                 .containsKey(ClusterGrowth.REMOVED + other)
                 .doesNotContainKey(ClusterGrowth.REMOVED + 7);
-        assertThatThrownBy(() -> nodes.get(follower).lead(other, TIMEOUT)).hasMessageContaining("is no voter");
+        assertThatThrownBy(() -> nodes.get(follower).lead(other, TIMEOUT))
+                .hasMessageContainingAll("voter", "GET /actuator/raft");
 
         nodes.get(follower).lead(follower, TIMEOUT);
         await().atMost(TIMEOUT).until(() -> nodes.get(leader).status().leaderId(), NodeId.of(follower)::equals);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.app.config.StartupException;
 import io.lightraft.cluster.Ports;
-import io.lightraft.common.HowTo;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -74,20 +73,20 @@ class StartFailureTests {
         String file = Files.writeString(directory.resolve("short"), "short\n").toString();
         String nodes = "127.0.0.1:" + Ports.free(1).get(0) + ",127.0.0.1:1";
         assertRefused(
-                HowTo.NAME_SECRET + " can't be used",
+                EmbeddedCluster.HOW_TO.secretSetting() + " can't be used",
                 Map.of("lightraft.nodes", nodes, "lightraft.node", "0", "lightraft.secret-file", "nowhere"));
         assertRefused(
-                HowTo.NAME_SECRET + " can't be used",
+                EmbeddedCluster.HOW_TO.secretSetting() + " can't be used",
                 Map.of("lightraft.nodes", nodes, "lightraft.node", "0", "lightraft.secret-file", file));
         assertRefused(
-                HowTo.NAME_PASSWORD.toString(),
+                EmbeddedCluster.HOW_TO.passwordSetting(),
                 Map.of(
                         "lightraft.http-port",
                         Ports.free(1).get(0).toString(),
                         "lightraft.admin-password-file",
                         "nowhere"));
         assertRefused(
-                HowTo.NAME_PASSWORD.toString(),
+                EmbeddedCluster.HOW_TO.passwordSetting(),
                 Map.of("lightraft.nc-port", Ports.free(1).get(0).toString(), "lightraft.admin-password-file", file));
     }
 

@@ -35,8 +35,10 @@ final class SharedSecret implements Credentials {
 
     private final SecretKeySpec secret;
     private final HeldCertificate own;
+    private final HowTo howTo;
 
-    SharedSecret(String secret) throws GeneralSecurityException {
+    SharedSecret(String secret, HowTo howTo) throws GeneralSecurityException {
+        this.howTo = howTo;
         if (secret.length() < MIN_LENGTH) {
             throw new GeneralSecurityException("the secret has " + secret.length() + " characters but needs at least "
                     + MIN_LENGTH + ". Generate one with: openssl rand -hex 32");
@@ -84,7 +86,7 @@ final class SharedSecret implements Credentials {
         } catch (GeneralSecurityException e) {
             throw new CertificateException(e);
         }
-        throw new CertificateException("its cluster secret differs from this node's: check " + HowTo.NAME_SECRET);
+        throw new CertificateException("its cluster secret differs from this node's: check " + howTo.secretSetting());
     }
 
     @Override

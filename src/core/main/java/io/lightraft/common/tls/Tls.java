@@ -1,5 +1,6 @@
 package io.lightraft.common.tls;
 
+import io.lightraft.common.HowTo;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -43,8 +44,8 @@ public final class Tls {
      *
      * @throws GeneralSecurityException if the secret is too short
      */
-    public static Tls of(String secret) throws GeneralSecurityException {
-        return new Tls(new SharedSecret(secret));
+    public static Tls of(String secret, HowTo howTo) throws GeneralSecurityException {
+        return new Tls(new SharedSecret(secret, howTo));
     }
 
     /**

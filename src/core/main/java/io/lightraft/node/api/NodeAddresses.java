@@ -34,7 +34,7 @@ public record NodeAddresses(
      *
      * @throws ReplicaException.Rejected when an address is missing in both
      */
-    public Member completedBy(@Nullable Member known) {
+    public Member completedBy(@Nullable Member known, HowTo howTo) {
         List<String> missing = new ArrayList<>();
         Member member = new Member(
                 nodeId,
@@ -44,7 +44,7 @@ public record NodeAddresses(
                 known != null && known.staysLearner());
         if (!missing.isEmpty()) {
             throw new ReplicaException.Rejected(String.join(", ", missing) + (missing.size() == 1 ? " is" : " are")
-                    + " missing: the leader's " + HowTo.NAME_NODES + " does not name node " + nodeId
+                    + " missing: the leader's " + howTo.nodesSetting() + " does not name node " + nodeId
                     + ". Say where it is, each as \"host:port\".");
         }
         return member;

@@ -1,5 +1,6 @@
 package io.lightraft.node.api;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -16,6 +17,7 @@ import java.util.function.IntPredicate;
  * @param mayUpgrade whether a {@linkplain io.lightraft.node.api.state.RulesVersions version of the rules} that all
  *     members know may come into force; must not block
  * @param verifyIntervalMillis the longest time between two comparisons of all content; 0 for no limit
+ * @param howTo the advice that messages give
  */
 public record ReplicaConfig(
         NodeId nodeId,
@@ -25,7 +27,8 @@ public record ReplicaConfig(
         int electionTimeoutTicks,
         long logEntries,
         IntPredicate mayUpgrade,
-        long verifyIntervalMillis) {
+        long verifyIntervalMillis,
+        HowTo howTo) {
 
     private static final int TICKS_PER_HEARTBEAT = 5;
 
@@ -41,10 +44,19 @@ public record ReplicaConfig(
             int heartbeatTicks,
             int electionTimeoutTicks,
             long logEntries) {
-        this(nodeId, members, tickMillis, heartbeatTicks, electionTimeoutTicks, logEntries, version -> true, 0);
+        this(
+                nodeId,
+                members,
+                tickMillis,
+                heartbeatTicks,
+                electionTimeoutTicks,
+                logEntries,
+                version -> true,
+                0,
+                HowTo.SERVER);
     }
 
-    public ReplicaConfig withUpgrades(IntPredicate allowed) {
+    public ReplicaConfig with(IntPredicate mayUpgrade, long verifyIntervalMillis, HowTo howTo) {
         return new ReplicaConfig(
                 nodeId,
                 members,
@@ -52,13 +64,9 @@ public record ReplicaConfig(
                 heartbeatTicks,
                 electionTimeoutTicks,
                 logEntries,
-                allowed,
-                verifyIntervalMillis);
-    }
-
-    public ReplicaConfig withVerifyInterval(long millis) {
-        return new ReplicaConfig(
-                nodeId, members, tickMillis, heartbeatTicks, electionTimeoutTicks, logEntries, mayUpgrade, millis);
+                mayUpgrade,
+                verifyIntervalMillis,
+                howTo);
     }
 
     /**

@@ -93,6 +93,7 @@ public final class DivergenceDetector {
     }
 
     private final long self;
+    private final HowTo howTo;
     private final Supplier<ConfState> membership;
     private final StateHashes hashes;
     private final Quarantine quarantine;
@@ -130,7 +131,9 @@ public final class DivergenceDetector {
             Supplier<ConfState> membership,
             StateHashes hashes,
             Quarantine quarantine,
-            Consumer<Frame.Hash> broadcast) {
+            Consumer<Frame.Hash> broadcast,
+            HowTo howTo) {
+        this.howTo = howTo;
         this.self = self;
         this.membership = membership;
         this.hashes = hashes;
@@ -294,7 +297,7 @@ public final class DivergenceDetector {
                     + " another hash than this node"
                     + (majority != null
                             ? ", which agrees with the majority. What differs gets a copy of the leader's state."
-                            : ". There is no majority to tell who is right; run " + HowTo.COMPARE + "."));
+                            : ". There is no majority to tell who is right; run " + howTo.verify() + "."));
         }
     }
 

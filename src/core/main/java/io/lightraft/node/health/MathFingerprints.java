@@ -12,6 +12,7 @@ import java.util.TreeMap;
 public final class MathFingerprints {
 
     private final String own;
+    private final HowTo howTo;
     private final Quarantine alarms;
 
     /** The fingerprints that differ from this node's, by raft id. */
@@ -22,7 +23,8 @@ public final class MathFingerprints {
      *
      * @param own this machine's fingerprint; empty when it is not known, and then nothing is compared
      */
-    public MathFingerprints(String own, Quarantine alarms) {
+    public MathFingerprints(String own, Quarantine alarms, HowTo howTo) {
+        this.howTo = howTo;
         this.own = own;
         this.alarms = alarms;
     }
@@ -44,6 +46,6 @@ public final class MathFingerprints {
                         : NodeId.namesOfRaftIds(others.keySet()) + (others.size() == 1 ? " computes" : " compute")
                                 + " sin(), exp() and their like with other last digits than this node: the processor or the C"
                                 + " library differs. Rows that store such results may differ between nodes until "
-                                + HowTo.COMPARE + ".");
+                                + howTo.verify() + ".");
     }
 }

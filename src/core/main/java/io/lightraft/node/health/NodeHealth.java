@@ -1,5 +1,6 @@
 package io.lightraft.node.health;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.state.WriteBlocker;
 import io.lightraft.raft.Raft;
@@ -26,6 +27,7 @@ public final class NodeHealth {
     private static final int STANDSTILL_TIMEOUT_MILLIS = 3_000;
 
     private final Raft raft;
+    private final HowTo howTo;
     private final ReplicaConfig config;
     private final Supplier<@Nullable String> quarantine;
     private final FullDisk fullDisk;
@@ -56,10 +58,15 @@ public final class NodeHealth {
      * @param quarantine why this node is in quarantine; null when it is not
      */
     public NodeHealth(Raft raft, ReplicaConfig config, Supplier<@Nullable String> quarantine) {
+        this.howTo = config.howTo();
         this.raft = raft;
         this.config = config;
         this.quarantine = quarantine;
         fullDisk = new FullDisk(raft, TRANSFER_ELECTION_TIMEOUTS * config.electionTimeoutTicks());
+    }
+
+    public HowTo howTo() {
+        return howTo;
     }
 
     /** Records that a write was handed to the storage worker. */

@@ -1,6 +1,5 @@
 package io.lightraft.node.membership;
 
-import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
@@ -250,7 +249,7 @@ public final class ClusterBootstrap {
             return "";
         }
         return ". No leader can be elected while a majority has no data: " + NodeId.names(blank)
-                + ". If their disks are lost for good, see " + HowTo.RECOVER;
+                + ". If their disks are lost for good, see " + config.howTo().recover();
     }
 
     private void reportSituation() {
@@ -314,12 +313,14 @@ public final class ClusterBootstrap {
         }
         if (notMember) {
             return node
-                    + " has no data, and is not a member of the cluster. Add it with " + HowTo.ADD_MEMBER
-                    + " on any member" + HowTo.UNLESS_COUNTED;
+                    + " has no data, and is not a member of the cluster. Add it with "
+                    + config.howTo().addMember()
+                    + " on any member" + config.howTo().automaticJoin();
         }
         if (unknownNode != 0 && !others.containsValue(Standing.FORMED)) {
             return node + " has no data and will not form a new cluster, because node " + NodeId.ofRaftId(unknownNode)
-                    + " of an existing cluster knows it. List that node in " + HowTo.NAME_NODES
+                    + " of an existing cluster knows it. List that node in "
+                    + config.howTo().nodesSetting()
                     + ", and restart this node";
         }
         if (clusterExists()) {
@@ -329,7 +330,7 @@ public final class ClusterBootstrap {
             return node + " is creating a new, empty cluster "
                     + (config.members().size() == 1
                             ? "alone"
-                            : "with all nodes of " + HowTo.NAME_NODES + ": "
+                            : "with all nodes of " + config.howTo().nodesSetting() + ": "
                                     + NodeId.names(config.members().stream()
                                             .map(Member::nodeId)
                                             .toList()));
@@ -343,14 +344,15 @@ public final class ClusterBootstrap {
             return node + " has no data: it is waiting for " + theOthers + " to create a new cluster";
         }
         String them = missing.size() == 1 ? "it" : "them";
-        return node + " has no data. A new cluster begins once all nodes of " + HowTo.NAME_NODES
+        return node + " has no data. A new cluster begins once all nodes of "
+                + config.howTo().nodesSetting()
                 + " are up; missing: "
                 + theOthers
                 + ". If this cluster ever had data, only " + theOthers + " may still have it: start " + them
                 + ", or see docs/recovery.md. If there is no data to keep, leave " + theOthers
-                + " out of " + HowTo.NAME_NODES + HowTo.OR_COUNT
+                + " out of " + config.howTo().nodesSetting() + config.howTo().lowerCount()
                 + " on all nodes (the other nodes' indexes may change), and add "
                 + them
-                + " later with " + HowTo.ADD_MEMBER;
+                + " later with " + config.howTo().addMember();
     }
 }

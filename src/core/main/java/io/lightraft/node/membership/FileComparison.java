@@ -1,6 +1,5 @@
 package io.lightraft.node.membership;
 
-import io.lightraft.common.HowTo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -42,9 +41,9 @@ public final class FileComparison {
                         .log(
                                 "{} differs from the cluster's member list, which takes precedence: {}. Correct the"
                                         + " configuration, or update the cluster with {} (docs/members.md)",
-                                HowTo.NAME_NODES,
+                                members.howTo().nodesSetting(),
                                 differences,
-                                HowTo.ADD_MEMBER);
+                                members.howTo().addMember());
             }
         }
     }

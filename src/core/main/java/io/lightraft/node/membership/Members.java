@@ -25,6 +25,8 @@ public final class Members {
     /** The nodes of {@code lightraft.toml}. */
     private final Map<Long, Member> inFile = new TreeMap<>();
 
+    private final HowTo howTo;
+
     /** The nodes that were removed since the start, and that {@code lightraft.toml} does not have. */
     private final Map<Long, Member> removed = new TreeMap<>();
 
@@ -42,9 +44,14 @@ public final class Members {
      * @param inFile the members according to this node's {@code lightraft.toml}
      * @param replicated the members according to the state; empty when it has none yet, and then the file's are used
      */
-    public Members(List<Member> inFile, List<Member> replicated) {
+    public Members(List<Member> inFile, List<Member> replicated, HowTo howTo) {
+        this.howTo = howTo;
         inFile.forEach(member -> this.inFile.put(member.raftId(), member));
         (replicated.isEmpty() ? inFile : replicated).forEach(member -> current.put(member.raftId(), member));
+    }
+
+    HowTo howTo() {
+        return howTo;
     }
 
     public List<Member> list() {
@@ -113,12 +120,12 @@ public final class Members {
                 || byState.rpcAddress().equals(byFile.rpcAddress())) {
             return null;
         }
-        return HowTo.NAME_NODES + " has node " + byState.nodeId() + " at " + byFile.rpcAddress()
+        return howTo.nodesSetting() + " has node " + byState.nodeId() + " at " + byFile.rpcAddress()
                 + ", but the cluster last recorded it at "
                 + byState.rpcAddress()
-                + ". The leader can't reach it until the address is updated: send " + HowTo.ADD_MEMBER
+                + ". The leader can't reach it until the address is updated: send " + howTo.addMember()
                 + " to another node, or correct "
-                + HowTo.NAME_NODES;
+                + howTo.nodesSetting();
     }
 
     private static void addDifference(

@@ -35,6 +35,7 @@ public final class MembershipChanges {
 
     private final Raft raft;
     private final MembershipRules rules;
+    private final HowTo howTo;
     private final BooleanSupplier ownTermCommitted;
     private @Nullable PendingRequest pending;
 
@@ -71,6 +72,7 @@ public final class MembershipChanges {
      */
     public MembershipChanges(Raft raft, Members members, LongPredicate isConnected, BooleanSupplier ownTermCommitted) {
         this.raft = raft;
+        this.howTo = members.howTo();
         this.rules = new MembershipRules(raft, members, isConnected);
         this.ownTermCommitted = ownTermCommitted;
     }
@@ -209,7 +211,7 @@ public final class MembershipChanges {
             finish(
                     request,
                     new ReplicaException.OutcomeUnknown(why + ", and the change may still be committed. Check "
-                            + HowTo.SEE_MEMBERS + " before retrying."));
+                            + howTo.listMembers() + " before retrying."));
         } else if (request.replacement != null) {
             finish(
                     request,

@@ -1,7 +1,6 @@
 package io.lightraft.node.membership;
 
 import io.lightraft.common.HostPort;
-import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRequest;
@@ -22,8 +21,6 @@ import java.util.function.LongPredicate;
 
 /** Validates requests to change the members. The exceptions that it throws go to the client. Owned by the raft loop. */
 final class MembershipRules {
-
-    private static final String SEE = " See " + HowTo.SEE_MEMBERS + ".";
 
     private final Raft raft;
     private final Members members;
@@ -63,11 +60,13 @@ final class MembershipRules {
         List<Member> addresses = new ArrayList<>();
         for (NodeAddresses place : request.add()) {
             boolean moves = now.members().contains(place.raftId());
-            addresses.add(moves ? moved(place) : place.completedBy(members.inFileOrRemoved(place.raftId())));
+            addresses.add(
+                    moves ? moved(place) : place.completedBy(members.inFileOrRemoved(place.raftId()), members.howTo()));
             changes.add(new Change(moves ? Kind.UPDATE : Kind.ADD_LEARNER, place.raftId()));
         }
         for (NodeId node : request.promote()) {
-            Member member = member(node, " Add it first, with " + HowTo.ADD_MEMBER + ".");
+            Member member =
+                    member(node, " Add it first, with " + members.howTo().addMember() + ".");
             if (now.voters().contains(member.raftId())) {
                 throw new ReplicaException.Rejected("node " + node + " is already a voter.");
             }
@@ -77,7 +76,7 @@ final class MembershipRules {
             }
         }
         for (NodeId node : request.demote()) {
-            Member member = member(node, SEE);
+            Member member = member(node, seeMembers());
             if (member.staysLearner()) {
                 throw new ReplicaException.Rejected("node " + node + " is already a permanent learner.");
             }
@@ -86,9 +85,13 @@ final class MembershipRules {
             addresses.add(member.stayingLearner(true));
         }
         for (NodeId node : request.remove()) {
-            changes.add(new Change(Kind.REMOVE, member(node, SEE).raftId()));
+            changes.add(new Change(Kind.REMOVE, member(node, seeMembers()).raftId()));
         }
         return new Step(changes, addresses);
+    }
+
+    private String seeMembers() {
+        return " See " + members.howTo().listMembers() + ".";
     }
 
     private Member member(NodeId node, String advice) {
@@ -107,7 +110,7 @@ final class MembershipRules {
 
     private Member moved(NodeAddresses place) {
         Member before = members.find(place.raftId());
-        Member after = place.completedBy(before);
+        Member after = place.completedBy(before, members.howTo());
         if (after.equals(before)) {
             throw new ReplicaException.Rejected("node " + place.nodeId() + " is already a member"
                     + (place.saysNothing() ? "" : ", at these addresses")
@@ -118,7 +121,8 @@ final class MembershipRules {
                 && !before.rpcAddress().equals(after.rpcAddress())) {
             // The followers would look for the leader at the new address before the operator has its answer.
             throw new ReplicaException.Rejected("rpcAddress of node " + place.nodeId()
-                    + " can't be changed while it is the leader. Transfer leadership first, with " + HowTo.LET_LEAD
+                    + " can't be changed while it is the leader. Transfer leadership first, with "
+                    + members.howTo().transferLeadership()
                     + ".");
         }
         return after;
@@ -130,10 +134,10 @@ final class MembershipRules {
             return false;
         }
         Member member = members.find(place.raftId());
-        if (!place.completedBy(member).equals(member)) {
+        if (!place.completedBy(member, members.howTo()).equals(member)) {
             throw new ReplicaException.Rejected("node " + place.nodeId()
                     + " is already a member, with different addresses. Change its addresses first, with "
-                    + HowTo.ADD_MEMBER + ".");
+                    + members.howTo().addMember() + ".");
         }
         return true;
     }
@@ -159,7 +163,7 @@ final class MembershipRules {
             throw new ReplicaException.Busy(
                     "this change would lose quorum: there is no connection to " + NodeId.namesOfRaftIds(missing)
                             + ". Start or remove the unreachable nodes first."
-                            + SEE);
+                            + seeMembers());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.lightraft.node.poison;
 
-import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.state.ApplyActivity;
@@ -139,7 +138,7 @@ public final class RunawayEntry {
         if (cancelled != null) {
             return text + ". It is being cancelled, but SQLite can't be interrupted within a function call";
         }
-        text += now.cancellable() ? ". To cancel it: " + HowTo.SKIP + " {\"index\":" + index + "}" : "";
+        text += now.cancellable() ? ". To cancel it: " + health.howTo().skip() + " {\"index\":" + index + "}" : "";
         if (!warned) {
             warned = true;
             log.warn("{}", text);

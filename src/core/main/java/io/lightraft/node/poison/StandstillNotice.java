@@ -1,6 +1,5 @@
 package io.lightraft.node.poison;
 
-import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.health.NodeHealth;
 import io.lightraft.node.poison.StuckEntry.Remedy;
@@ -62,14 +61,14 @@ final class StandstillNotice {
         loggedIndex = 0;
     }
 
-    private static String prospect(StuckEntry now, long donor, Set<Long> awaited, Set<Long> unheard) {
+    private String prospect(StuckEntry now, long donor, Set<Long> awaited, Set<Long> unheard) {
         if (now.remedy() == Remedy.TRIES_AGAIN) {
             return "It is tried once more.";
         } else if (donor != 0) {
             return "This node waits for a copy of the state of node " + NodeId.ofRaftId(donor) + ".";
         } else if (now.remedy() == Remedy.IN_DOUBT) {
             return "It may have been applied before this machine lost its power or its disk. If no node has it, let all go on"
-                    + " without it: " + HowTo.SKIP + " {\"index\":" + now.index() + "}.";
+                    + " without it: " + health.howTo().skip() + " {\"index\":" + now.index() + "}.";
         } else if (awaited.isEmpty()) {
             return "No node can apply it: it counts as a write that failed.";
         } else if (unheard.isEmpty()) {
@@ -78,7 +77,8 @@ final class StandstillNotice {
         }
         return "It is left out once all members say that they can't apply it either; there is no word of "
                 + NodeId.namesOfRaftIds(unheard)
-                + " yet. If that is lost for good: " + HowTo.SKIP + " {\"index\":" + now.index() + ",\"missing\":"
-                + HowTo.json(unheard.stream().map(NodeId::ofRaftId).toList()) + "}.";
+                + " yet. If that is lost for good: " + health.howTo().skip() + " {\"index\":" + now.index()
+                + ",\"missing\":"
+                + health.howTo().json(unheard.stream().map(NodeId::ofRaftId).toList()) + "}.";
     }
 }

@@ -1,6 +1,5 @@
 package io.lightraft.node.proposal;
 
-import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
@@ -189,8 +188,7 @@ public final class ProposalOrigin<R> {
             case UNREADABLE ->
                 "node " + NodeId.ofRaftId(leaderId)
                         + ", the leader, runs an older release that does not support this write. Nothing was"
-                        + " done; upgrade that node, or transfer leadership to an upgraded one (" + HowTo.LET_LEAD
-                        + ").";
+                        + " done; upgrade that node, or transfer leadership to an upgraded  one.";
             case TRANSFERRING -> "busy: leadership is being transferred. Nothing was done; retry shortly.";
             case HELD ->
                 "busy: timed out waiting for a transaction that holds the write lock. Nothing was done; retry shortly.";

@@ -1,5 +1,6 @@
 package io.lightraft.node.transport;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.tls.Tls;
 import io.lightraft.node.transport.frame.Frame;
@@ -49,6 +50,7 @@ public final class HttpTransport implements Transport {
     private static final long CLOSE_TIMEOUT_MILLIS = 900;
 
     private final TransportConfig config;
+    private final HowTo howTo;
     private final @Nullable Tls tls;
     private final FrameCodec codec;
     private final OkHttpClient client;
@@ -68,7 +70,8 @@ public final class HttpTransport implements Transport {
      *
      * @param tls encrypts the connections; null for plain HTTP, where nobody else can reach the nodes' ports
      */
-    public HttpTransport(TransportConfig config, @Nullable Tls tls) {
+    public HttpTransport(TransportConfig config, @Nullable Tls tls, HowTo howTo) {
+        this.howTo = howTo;
         this.config = config;
         inbound = new InboundStreams(config.electionTimeoutMillis());
         this.tls = tls;
@@ -264,7 +267,7 @@ public final class HttpTransport implements Transport {
             if (current != null && !lineage.equals(Lineage.NONE)) {
                 current.unknownNode(from);
             }
-            throw PeerRefusedException.notAMember(from, current == null ? 0 : current.appliedIndex());
+            throw PeerRefusedException.notAMember(from, current == null ? 0 : current.appliedIndex(), howTo);
         }
         return link;
     }

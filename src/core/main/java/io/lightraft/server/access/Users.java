@@ -1,6 +1,5 @@
 package io.lightraft.server.access;
 
-import io.lightraft.common.HowTo;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.UserLimits;
 import io.lightraft.sql.api.Registrar;
@@ -336,7 +335,7 @@ public final class Users {
     private void checkNotFirst(String name) {
         if (firstPassword != null && name.equals(FIRST)) {
             throw new ReplicaException.Rejected(
-                    FIRST + " is the built-in user, whose password is read from " + HowTo.NAME_PASSWORD
+                    FIRST + " is the built-in user, whose password is read from [cluster] adminPasswordFile"
                             + " when a node starts. Nothing was changed; edit that file on every node, or create"
                             + " another user for tokens and limits.");
         }

@@ -10,6 +10,7 @@ import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.app.config.TestCluster;
 import io.lightraft.common.HostPort;
+import io.lightraft.common.HowTo;
 import io.lightraft.server.RequestMemory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -90,6 +91,7 @@ class StartupFailureTests {
                         RequestMemory.ofHeap(1),
                         Set.of(NodeOptions.Port.values()),
                         version -> true,
+                        HowTo.SERVER,
                         cause -> {},
                         null);
                 Throwable failure = catchThrowable(() -> new Node(cluster, node, options).start());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.common.HowTo;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -63,21 +64,21 @@ class TlsTests {
 
     @Test
     void nodesWithOneSecretTrustEachOther() throws Exception {
-        meet(Tls.of(SECRET), Tls.of(SECRET));
+        meet(Tls.of(SECRET, HowTo.SERVER), Tls.of(SECRET, HowTo.SERVER));
     }
 
     @Test
     void aSecretIsTooGoodToBeGuessed() {
-        assertThatThrownBy(() -> Tls.of("password"))
+        assertThatThrownBy(() -> Tls.of("password", HowTo.SERVER))
                 .isInstanceOf(GeneralSecurityException.class)
                 .hasMessageContaining("at least 32");
     }
 
     @Test
     void otherSecretsAndCertificatesAreOfNoUse() throws Exception {
-        Tls node = Tls.of(SECRET);
+        Tls node = Tls.of(SECRET, HowTo.SERVER);
         Tls certified = issued("node", UnaryOperator.identity());
-        for (Tls stranger : new Tls[] {Tls.of(SECRET + "0"), certified}) {
+        for (Tls stranger : new Tls[] {Tls.of(SECRET + "0", HowTo.SERVER), certified}) {
             assertThatThrownBy(() -> meet(node, stranger)).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> meet(stranger, node)).isInstanceOf(IOException.class);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.common.tls.Authority;
 import io.lightraft.common.tls.Tls;
 import io.lightraft.common.tls.TlsFiles;
@@ -68,7 +69,7 @@ class StayingProtocolTests {
 
     @Test
     void soItIsWhenTheConnectionIsEncrypted() throws Exception {
-        Tls tls = Tls.of("a secret of at least 16 characters");
+        Tls tls = Tls.of("a secret of at least 16 characters", HowTo.SERVER);
         start(tls, protocol -> protocol.setStayMillis(FOR_AS_LONG_AS_THE_TEST));
         OkHttpClient client = new OkHttpClient.Builder()
                 .sslSocketFactory(tls.context().getSocketFactory(), tls.trustManager())

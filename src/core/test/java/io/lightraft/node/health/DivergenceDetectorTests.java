@@ -2,6 +2,7 @@ package io.lightraft.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.LoopDeadline;
@@ -47,7 +48,8 @@ class DivergenceDetectorTests {
                     public void onContent(BiConsumer<Long, String> listener) {}
                 },
                 quarantine,
-                sent::add);
+                sent::add,
+                HowTo.SERVER);
     }
 
     private void report(long from, long index, String hash) {

@@ -2,6 +2,7 @@ package io.lightraft.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import java.util.List;
@@ -16,7 +17,7 @@ class FileComparisonTests {
     private static final int TIMEOUT_TICKS = 5;
 
     private final List<Member> file = List.of(at(0), at(1), at(2));
-    private final Members members = new Members(file, file.subList(0, 2));
+    private final Members members = new Members(file, file.subList(0, 2), HowTo.SERVER);
     private final FileComparison comparison = new FileComparison(members, 1, TIMEOUT_TICKS);
 
     private static Member at(int node) {

@@ -2,6 +2,7 @@ package io.lightraft.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.raft.api.ConfState;
@@ -15,8 +16,10 @@ import org.junit.jupiter.api.Test;
 /** Raft ids are node ids plus one. */
 class MembersTests {
 
-    private final Members members =
-            new Members(List.of(at(0, "toml"), at(1, "toml"), at(5, "toml")), List.of(at(0, "state"), at(1, "state")));
+    private final Members members = new Members(
+            List.of(at(0, "toml"), at(1, "toml"), at(5, "toml")),
+            List.of(at(0, "state"), at(1, "state")),
+            HowTo.SERVER);
 
     private static Member at(int node, String host) {
         return new Member(NodeId.of(node), host + ":1" + node, host + ":2" + node, host + ":3" + node);
@@ -46,7 +49,8 @@ class MembersTests {
 
     @Test
     void aNodeThatBeganWithoutAnAddressDoesNotDiffer() {
-        Members grown = new Members(List.of(at(0, "toml")), List.of(new Member(NodeId.of(0), "", "", "")));
+        Members grown =
+                new Members(List.of(at(0, "toml")), List.of(new Member(NodeId.of(0), "", "", "")), HowTo.SERVER);
 
         assertThat(grown.differences()).isEmpty();
     }
@@ -55,7 +59,8 @@ class MembersTests {
     void theFileDiffersAboutAMemberOnlyIfItHasOtherAddresses() {
         Members changed = new Members(
                 List.of(at(0, "same"), at(1, "toml"), at(5, "toml")),
-                List.of(at(0, "same"), at(1, "state"), at(2, "state")));
+                List.of(at(0, "same"), at(1, "state"), at(2, "state")),
+                HowTo.SERVER);
         assertThat(changed.differsInFile(1)).isFalse();
         assertThat(changed.differsInFile(2)).isTrue();
         assertThat(changed.differsInFile(3)).isTrue();
@@ -78,7 +83,7 @@ class MembersTests {
 
     @Test
     void withoutMembersInTheStateTheFileCounts() {
-        Members fromFile = new Members(List.of(at(0, "toml"), at(1, "toml")), List.of());
+        Members fromFile = new Members(List.of(at(0, "toml"), at(1, "toml")), List.of(), HowTo.SERVER);
         assertThat(fromFile.list()).containsExactly(at(0, "toml"), at(1, "toml"));
     }
 
@@ -117,7 +122,7 @@ class MembersTests {
 
     @Test
     void aRemovedNodeIsNotSaidToBeInTheFile() {
-        Members restarted = new Members(List.of(at(0, "same")), List.of(at(0, "same"), at(3, "state")));
+        Members restarted = new Members(List.of(at(0, "same")), List.of(at(0, "same"), at(3, "state")), HowTo.SERVER);
         restarted.changed(change(Kind.REMOVE, at(3, "")), voters(1L));
         assertThat(restarted.differences()).isEmpty();
 

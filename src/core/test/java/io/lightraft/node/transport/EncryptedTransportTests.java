@@ -3,6 +3,7 @@ package io.lightraft.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.common.tls.Tls;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -23,8 +24,8 @@ class EncryptedTransportTests {
 
     @Test
     void carriesFramesInOrderBetweenNodesWithOneSecret() throws Exception {
-        try (TestNode one = TestNode.create(1, directory, Tls.of(SECRET));
-                TestNode two = TestNode.create(2, directory, Tls.of(SECRET))) {
+        try (TestNode one = TestNode.create(1, directory, Tls.of(SECRET, HowTo.SERVER));
+                TestNode two = TestNode.create(2, directory, Tls.of(SECRET, HowTo.SERVER))) {
             TestNode.connect(one, two);
             await().until(() -> one.events.contains("connected 2") && two.events.contains("connected 1"));
 
@@ -37,8 +38,9 @@ class EncryptedTransportTests {
 
     @Test
     void takesNothingFromANodeWithAnotherSecretOrWithoutOne() throws Exception {
-        try (TestNode one = TestNode.create(1, directory, Tls.of(SECRET));
-                TestNode stranger = TestNode.create(2, directory, Tls.of(SECRET.toUpperCase(Locale.ROOT)));
+        try (TestNode one = TestNode.create(1, directory, Tls.of(SECRET, HowTo.SERVER));
+                TestNode stranger =
+                        TestNode.create(2, directory, Tls.of(SECRET.toUpperCase(Locale.ROOT), HowTo.SERVER));
                 TestNode open = TestNode.create(2, directory)) {
             one.start(List.of(one.peer(), stranger.peer()));
             stranger.start(List.of(one.peer(), stranger.peer()));
@@ -53,7 +55,7 @@ class EncryptedTransportTests {
 
     @Test
     void answersPlainTextWithNothingOfItsOwn() throws Exception {
-        try (TestNode one = TestNode.create(1, directory, Tls.of(SECRET));
+        try (TestNode one = TestNode.create(1, directory, Tls.of(SECRET, HowTo.SERVER));
                 Socket socket = new Socket("127.0.0.1", one.port())) {
             socket.getOutputStream()
                     .write("POST /raft/stream HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));

@@ -5,6 +5,7 @@ import static io.lightraft.node.transport.TestNode.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.peer.Lineage;
 import io.lightraft.node.transport.peer.Peer;
@@ -56,7 +57,7 @@ class HttpTransportTests {
     void aPeerThatComesWhileTheTransportStartsIsPutOffAndNotCalledUnknown() throws Exception {
         TransportConfig config = TransportConfig.of("test", 1, "test", UUID.randomUUID(), 1000);
         for (int i = 0; i < 200; i++) {
-            HttpTransport transport = new HttpTransport(config, null);
+            HttpTransport transport = new HttpTransport(config, null, HowTo.SERVER);
             transport.setPeers(List.of(new Peer(2, "127.0.0.1", 1)));
             StreamHead head = new StreamHead("test", 2, 1, Lane.CONTROL, i, UUID.randomUUID(), "test", 1, "");
             CountDownLatch ready = new CountDownLatch(1);

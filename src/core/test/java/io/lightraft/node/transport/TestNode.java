@@ -1,5 +1,6 @@
 package io.lightraft.node.transport;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.common.tls.Tls;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameHandler;
@@ -46,7 +47,7 @@ public final class TestNode implements AutoCloseable, FrameHandler, SnapshotRece
 
     private TestNode(TransportConfig config, int port, Path directory, @Nullable Tls tls) throws IOException {
         this.directory = directory;
-        transport = new HttpTransport(config.withLineage(new Lineage(() -> lineage)), tls);
+        transport = new HttpTransport(config.withLineage(new Lineage(() -> lineage)), tls, HowTo.SERVER);
         listener = new RpcListener("127.0.0.1", port, transport, this, List.of(), Runnable::run);
         listener.start();
     }

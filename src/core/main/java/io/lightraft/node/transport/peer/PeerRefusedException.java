@@ -38,13 +38,13 @@ public final class PeerRefusedException extends Exception {
      *
      * @param appliedIndex the log index up to which this node knows the membership
      */
-    public static PeerRefusedException notAMember(long id, long appliedIndex) {
+    public static PeerRefusedException notAMember(long id, long appliedIndex, HowTo howTo) {
         return new PeerRefusedException(
                 NOT_A_MEMBER,
                 "node " + NodeId.ofRaftId(id)
-                        + " is not a member of the cluster, and is not listed in " + HowTo.NAME_NODES
+                        + " is not a member of the cluster, and is not listed in " + howTo.nodesSetting()
                         + " on this node. Add it with "
-                        + HowTo.ADD_MEMBER + HowTo.UNLESS_COUNTED,
+                        + howTo.addMember() + howTo.automaticJoin(),
                 false,
                 appliedIndex);
     }

@@ -1,14 +1,18 @@
-package io.lightraft.common;
+package io.lightraft.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Sources;
+import io.lightraft.common.HowTo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Each piece of advice must be one that its reader can follow. */
 class HowToTests {
@@ -17,13 +21,20 @@ class HowToTests {
         return Files.readString(Sources.file(file));
     }
 
+    private static List<String> phrases(HowTo howTo) {
+        return JsonMapper.shared()
+                .valueToTree(howTo)
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
+    }
+
     @Test
     void anApplicationHasEachCallAndPropertyThatItsMessagesName() throws IOException {
         String calls = source("embedded/actuator/LightraftEndpoint.java");
         String metadata =
                 Files.readString(Path.of("src/starter/main/resources/META-INF/spring-configuration-metadata.json"));
-        for (HowTo advice : HowTo.values()) {
-            String said = advice.in(true);
+        for (String said : phrases(EmbeddedCluster.HOW_TO)) {
             assertThat(said).doesNotContain("/admin", "lightraft.toml", "[");
             Matcher call = Pattern.compile("/actuator/lightraft/(\\w+)").matcher(said);
             if (call.find()) {
@@ -37,11 +48,11 @@ class HowToTests {
     @Test
     void aServerHasEachCallThatItsMessagesName() throws IOException {
         String routes = source("server/admin/OperationRoutes.java");
-        for (HowTo advice : HowTo.values()) {
-            Matcher call = Pattern.compile("^(\\w+) /admin/(\\S+)$").matcher(advice.in(false));
+        for (String advice : phrases(HowTo.SERVER)) {
+            Matcher call = Pattern.compile("^(\\w+) /admin/(\\S+)$").matcher(advice);
             if (call.find()) {
                 assertThat(routes)
-                        .as(advice.in(false))
+                        .as(advice)
                         .containsPattern("\\(" + call.group(1) + ",\\s+\"" + Pattern.quote(call.group(2)) + "\"");
             }
         }
