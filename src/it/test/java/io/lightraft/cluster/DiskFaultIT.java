@@ -80,7 +80,7 @@ class DiskFaultIT {
         await().atMost(TIMEOUT).untilAsserted(() -> {
             HttpSql.Reply refused = cluster.http(1).execute("5s", "INSERT INTO t(filler) VALUES('refused')");
             assertThat(refused.status()).isEqualTo(503);
-            assertThat(refused.text()).matches("(?s).*disk full on node \\d, which leads.*");
+            assertThat(refused.text()).matches("(?s).*disk full on node \\d, the leader.*");
         });
         assertThat(http.rows("SELECT count(*) FROM t")).containsExactly(String.valueOf(acknowledged));
 
