@@ -1,9 +1,9 @@
 package io.lightraft;
 
+import io.lightraft.app.Launcher;
+import io.lightraft.app.start.StartOptions;
 import io.lightraft.cli.Commands;
-import io.lightraft.cli.Launcher;
 import io.lightraft.cli.StopSignals;
-import io.lightraft.cli.command.StartOptions;
 import io.lightraft.common.DaemonThreads;
 import java.security.Security;
 import java.util.List;

@@ -2,7 +2,7 @@
  * How a process starts and stops. In reading order:
  *
  * <ol>
- * <li>{@link io.lightraft.cli.Launcher}: reads the command line and {@code lightraft.toml}, checks that ports and
+ * <li>{@code Launcher}, in the server module: reads the command line and {@code lightraft.toml}, checks that ports and
  *     directories can be used ({@code Preflight}), then starts the nodes.
  * <li>{@link io.lightraft.app.Node}: one node, with a Spring context of its own.
  * <li>{@link io.lightraft.app.NodeConfiguration}: the beans in that context.

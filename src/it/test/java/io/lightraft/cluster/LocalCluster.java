@@ -3,7 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.lightraft.cli.Launcher;
+import io.lightraft.app.Launcher;
 import io.lightraft.sql.SqlEngine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

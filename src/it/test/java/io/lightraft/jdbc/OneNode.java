@@ -2,7 +2,7 @@ package io.lightraft.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.cli.Launcher;
+import io.lightraft.app.Launcher;
 import io.lightraft.cluster.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.lightraft.cli;
 
+import io.lightraft.app.Launcher;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.Subcommand;

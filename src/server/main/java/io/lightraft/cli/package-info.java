@@ -1,4 +1,4 @@
-/** The server's command line: starting nodes here, and the other commands in the packages below. */
+/** The server's commands. Starting a node is not one of them: that is {@link io.lightraft.app.Launcher}. */
 @NullMarked
 package io.lightraft.cli;
 

@@ -48,7 +48,7 @@ public record ThisMachine(String name, Predicate<String> addresses) {
         return !name.isEmpty() && NodePattern.firstLabel(host).equalsIgnoreCase(NodePattern.firstLabel(name));
     }
 
-    public boolean hasAddress(String host) {
+    boolean hasAddress(String host) {
         return addresses.test(host);
     }
 

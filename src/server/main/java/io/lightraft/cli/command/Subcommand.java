@@ -2,6 +2,7 @@ package io.lightraft.cli.command;
 
 import io.lightraft.app.config.FileErrors;
 import io.lightraft.app.config.StartupException;
+import io.lightraft.app.start.StartOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;

@@ -1,6 +1,5 @@
-package io.lightraft.cli;
+package io.lightraft.app;
 
-import io.lightraft.app.CertificateWatch;
 import io.lightraft.app.meter.BackupMeters;
 import io.lightraft.app.meter.CertificateMeters;
 import io.lightraft.app.meter.ClientMeters;

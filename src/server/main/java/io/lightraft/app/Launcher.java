@@ -1,16 +1,14 @@
-package io.lightraft.cli;
+package io.lightraft.app;
 
-import io.lightraft.app.Node;
-import io.lightraft.app.NodeOptions;
 import io.lightraft.app.NodeOptions.Port;
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.ConfigFile;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.app.start.Preflight;
+import io.lightraft.app.start.StartOptions;
 import io.lightraft.app.start.StartupFailure;
 import io.lightraft.app.start.ThisMachine;
-import io.lightraft.cli.command.StartOptions;
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Deadline;

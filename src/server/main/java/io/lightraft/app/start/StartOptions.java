@@ -1,10 +1,9 @@
-package io.lightraft.cli.command;
+package io.lightraft.app.start;
 
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.FileErrors;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.StartupException;
-import io.lightraft.app.start.ThisMachine;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;

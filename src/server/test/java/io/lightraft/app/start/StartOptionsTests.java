@@ -1,4 +1,4 @@
-package io.lightraft.cli.command;
+package io.lightraft.app.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.ConfigFile;
 import io.lightraft.app.config.StartupException;
-import io.lightraft.app.start.ThisMachine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
