@@ -233,8 +233,7 @@ public final class ReplicaCore<R> {
     }
 
     private Healing.@Nullable CopyRequest wantedForPoisonEntry() {
-        long donor = poison.donor();
-        return donor == 0 ? null : new Healing.CopyRequest(donor, poison.index());
+        return poison.donor() == 0 ? null : new Healing.CopyRequest(poison.donor(), poison.index());
     }
 
     /** Called when {@link Effects#replaceState} has finished. */

@@ -45,7 +45,7 @@ public final class ClientTransaction {
 
     private static final StatementResult STUCK = new StatementResult.Failed(
             SqlErrors.TIMED_OUT,
-            "execute timeout: nothing was done, as the leader is stuck in a statement that it can't interrupt");
+            "execute timeout: nothing was done, as the statement kept the leader busy for too long");
 
     private final TransactionEnvironment environment;
     private final SessionValues session;
