@@ -6,6 +6,7 @@ import io.lightraft.jdbc.Driver;
 import io.lightraft.jdbc.OneNode;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.LockModeType;
 import java.nio.file.Path;
@@ -46,6 +47,15 @@ class HibernateTests {
         int stock;
     }
 
+    @Entity(name = "Line")
+    static class Line {
+        @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
+        Long id;
+
+        int n;
+    }
+
     private static OneNode node;
     private final List<String> statements = new CopyOnWriteArrayList<>();
 
@@ -63,7 +73,7 @@ class HibernateTests {
     private SessionFactory open(String url, Map<String, String> settings) throws Exception {
 
         Configuration configuration = new Configuration()
-                .addAnnotatedClass(Item.class)
+                .addAnnotatedClasses(Item.class, Line.class)
                 .setProperty("hibernate.connection.url", url)
                 .setProperty("hibernate.hbm2ddl.auto", "create")
                 .setStatementInspector(sql -> {
@@ -116,6 +126,21 @@ class HibernateTests {
                             .containsOnlyOnce("for update"));
             assertThat(lastStatement(db, session -> session.find(Item.class, 1L)))
                     .doesNotContain("for update");
+        }
+    }
+
+    @Test
+    void concurrentTransactionsGetIdentityValuesWithoutAConflict() throws Exception {
+        try (SessionFactory db = open(node.url + "?begin=concurrent", Map.of())) {
+            db.inTransaction(first -> {
+                first.persist(new Line());
+                db.inTransaction(second -> second.persist(new Line()));
+                first.persist(new Line());
+            });
+
+            List<Line> lines = db.fromTransaction(
+                    session -> session.createQuery("from Line", Line.class).list());
+            assertThat(lines).hasSize(3);
         }
     }
 

@@ -20,6 +20,9 @@ import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.ValueBinder;
 import org.hibernate.type.descriptor.ValueExtractor;
 import org.hibernate.type.descriptor.java.JavaType;
+import org.hibernate.type.descriptor.java.LocalDateJavaType;
+import org.hibernate.type.descriptor.java.LocalDateTimeJavaType;
+import org.hibernate.type.descriptor.java.LocalTimeJavaType;
 import org.hibernate.type.descriptor.jdbc.DateJdbcType;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.descriptor.jdbc.TimeJdbcType;
@@ -49,9 +52,9 @@ final class DateTimeTypes {
         }
         TypeConfiguration types = contributions.getTypeConfiguration();
         JdbcTypeRegistry registry = types.getJdbcTypeRegistry();
-        register(types, SqlTypes.LOCAL_DATE_TIME, LocalDateTime.class, setting == null);
-        register(types, SqlTypes.LOCAL_DATE, LocalDate.class, setting == null);
-        register(types, SqlTypes.LOCAL_TIME, LocalTime.class, setting == null);
+        register(types, SqlTypes.LOCAL_DATE_TIME, LocalDateTimeJavaType.INSTANCE, setting == null);
+        register(types, SqlTypes.LOCAL_DATE, LocalDateJavaType.INSTANCE, setting == null);
+        register(types, SqlTypes.LOCAL_TIME, LocalTimeJavaType.INSTANCE, setting == null);
         registry.addDescriptor(
                 SqlTypes.OFFSET_DATE_TIME, direct(registry, SqlTypes.OFFSET_DATE_TIME, OffsetDateTime.class));
         registry.addDescriptor(
@@ -85,7 +88,8 @@ final class DateTimeTypes {
 
     /** @param alsoForStandardCode without the setting, Hibernate asks for the standard type code */
     private static <T> void register(
-            TypeConfiguration types, int code, Class<T> javaType, boolean alsoForStandardCode) {
+            TypeConfiguration types, int code, JavaType<T> descriptor, boolean alsoForStandardCode) {
+        Class<T> javaType = descriptor.getJavaTypeClass();
         JdbcTypeRegistry registry = types.getJdbcTypeRegistry();
         JdbcType type = direct(registry, code, javaType);
         registry.addDescriptor(code, type);
@@ -94,10 +98,7 @@ final class DateTimeTypes {
         }
         // The type of literals, casts, and parameters that no attribute gives a type.
         types.getBasicTypeRegistry()
-                .register(
-                        new BasicTypeImpl<>(types.getJavaTypeRegistry().<T>resolveDescriptor(javaType), type),
-                        javaType.getSimpleName(),
-                        javaType.getName());
+                .register(new BasicTypeImpl<>(descriptor, type), javaType.getSimpleName(), javaType.getName());
     }
 
     private static JdbcType direct(JdbcTypeRegistry registry, int code, Class<?> javaType) {

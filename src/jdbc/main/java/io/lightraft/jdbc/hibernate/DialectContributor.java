@@ -25,7 +25,7 @@ public final class DialectContributor implements ServiceContributor {
 
     /** Earlier releases lack methods that the dialect calls. They get the community dialect, if it is there. */
     private static boolean isSupported(String version) {
-        return !version.matches("6\\.[0-4]\\..*");
+        return !version.matches("6\\.[0-5]\\..*");
     }
 
     private static final class Initiator implements StandardServiceInitiator<DialectResolver> {

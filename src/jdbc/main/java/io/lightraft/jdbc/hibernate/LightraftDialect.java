@@ -1,6 +1,8 @@
 package io.lightraft.jdbc.hibernate;
 
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.Set;
 import org.hibernate.ScrollMode;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
@@ -15,6 +17,8 @@ import org.hibernate.dialect.pagination.LimitOffsetLimitHandler;
 import org.hibernate.dialect.temptable.TemporaryTableExporter;
 import org.hibernate.dialect.unique.UniqueDelegate;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
+import org.hibernate.engine.jdbc.env.spi.IdentifierHelper;
+import org.hibernate.engine.jdbc.env.spi.IdentifierHelperBuilder;
 import org.hibernate.engine.jdbc.env.spi.NameQualifierSupport;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.exception.ConstraintViolationException;
@@ -48,6 +52,11 @@ public class LightraftDialect extends Dialect {
     private static final DatabaseVersion SQLITE = DatabaseVersion.make(3, 46);
     private static final int MAX_PARAMETERS = 32_766;
     private static final String CONSTRAINT_FAILED = "constraint failed: ";
+
+    /** Words that SQLite refuses as names, although H2 or PostgreSQL takes them. */
+    private static final Set<String> RESERVED = Set.of(("add alter autoincrement collate commit deferrable delete drop"
+                    + " escape index insert into isnull nothing notnull references returning set then transaction update")
+            .split(" "));
 
     private final ConnectionTraits traits;
 
@@ -113,6 +122,20 @@ public class LightraftDialect extends Dialect {
                 return new SqliteTranslator<>(factory, statement, traits);
             }
         };
+    }
+
+    @Override
+    public IdentifierHelper buildIdentifierHelper(IdentifierHelperBuilder builder, @Nullable DatabaseMetaData metadata)
+            throws SQLException {
+        boolean quotesAllKeywords = super.buildIdentifierHelper(builder, metadata)
+                .toIdentifier("select")
+                .isQuoted();
+        if (!quotesAllKeywords) {
+            builder.clearReservedWords();
+        }
+        builder.setAutoQuoteKeywords(true);
+        builder.applyReservedWords(RESERVED);
+        return builder.build();
     }
 
     @Override
