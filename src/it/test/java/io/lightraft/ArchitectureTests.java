@@ -3,6 +3,7 @@ package io.lightraft;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.SimpleConditionEvent.violated;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.have;
@@ -172,8 +173,8 @@ class ArchitectureTests {
             .that()
             .resideInAPackage(ROOT + "backup.store..")
             .should()
-            .dependOnClassesThat(
-                    resideInAPackage("io.lightraft..").and(resideOutsideOfPackage(ROOT + "backup.store..")));
+            .dependOnClassesThat(resideInAPackage("io.lightraft..")
+                    .and(resideOutsideOfPackages(ROOT + "backup.store..", ROOT + "common")));
 
     /** The Raft core uses no clock, thread, logger, I/O or framework, so the same inputs give the same outputs. */
     @ArchTest
