@@ -16,7 +16,7 @@ const NAMED = [
   /left and right of (\w+)/,
   /before (HAVING)$/,
   /^(\w+)(?: INTO)? is not available/,
-  /^"(\w+)" (?:is closed|can't be part of a write)/
+  /^"(\w+)" (?:is reserved|can't be part of a write)/
 ]
 
 /** @return where it begins and ends in the whole text, of which the statement is a part; null when nothing tells */

@@ -129,7 +129,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 return task.get(STOP_POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 if (isStopping()) {
-                    throw new IOException("the node stops");
+                    throw new IOException("this node is shutting down");
                 }
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
@@ -268,7 +268,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
             } catch (FailedEntryException e) {
                 if (!isStopping()) { // stopping interrupts long statements
                     log.warn(
-                            "one of the entries up to index {} failed, and they are applied one by one: {}",
+                            "An entry up to index {} failed; applying the entries one by one: {}",
                             last,
                             e.getMessage());
                 }

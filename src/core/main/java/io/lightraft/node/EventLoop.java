@@ -124,7 +124,7 @@ final class EventLoop implements Runnable {
 
     @Override
     public void run() {
-        ReplicaCore<?> driven = Objects.requireNonNull(core, "drive() comes before run()");
+        ReplicaCore<?> driven = Objects.requireNonNull(core, "drive() must be called before run()");
         Deque<Event> events = new ArrayDeque<>();
         long nextTick = System.nanoTime() + tickNanos;
         try {

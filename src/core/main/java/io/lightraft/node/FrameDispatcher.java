@@ -74,7 +74,7 @@ final class FrameDispatcher<R> {
             core.clocks.received(from, clock.millis());
             core.removed.received(from);
         } else {
-            throw new IllegalStateException("nothing receives " + frame.getClass());
+            throw new IllegalStateException("unsupported frame type: " + frame.getClass());
         }
     }
 

@@ -35,21 +35,22 @@ final class LeadershipTransfer {
      */
     void begin(long to, CompletableFuture<Void> answer, LoopDeadline newDeadline) {
         if (raft.role() != Role.LEADER) {
-            answer.completeExceptionally(new ReplicaException.NoLeader("this node does not lead. Ask the leader."));
+            answer.completeExceptionally(
+                    new ReplicaException.NoLeader("this node is not the leader. Send the request to the leader."));
             return;
         }
         long successor = to == 0 ? bestSuccessor() : to;
         if (to != 0 && !raft.confState().voters().contains(to)) {
             answer.completeExceptionally(new ReplicaException.Rejected(
-                    "node " + NodeId.ofRaftId(to) + " is no voter. See " + howTo.listMembers() + "."));
+                    "node " + NodeId.ofRaftId(to) + " is not a voter. See " + howTo.listMembers() + "."));
         } else if (successor == 0) {
             answer.completeExceptionally(
-                    new ReplicaException.Busy("no other voter can be reached. Start one, and ask again."));
+                    new ReplicaException.Busy("no other voter is reachable. Start one, then retry."));
         } else if (successor == raft.id()) {
             answer.complete(null);
         } else if (future != null || raft.leadTransferPending()) {
             answer.completeExceptionally(
-                    new ReplicaException.Busy("the leadership is being moved already. Wait for it to end."));
+                    new ReplicaException.Busy("a leadership transfer is already in progress. Wait for it to finish."));
         } else {
             target = successor;
             future = answer;
@@ -75,14 +76,14 @@ final class LeadershipTransfer {
             waiting.complete(null);
         } else if (leader != 0 && leader != raft.id()) {
             waiting.completeExceptionally(new ReplicaException.Busy("node " + NodeId.ofRaftId(leader)
-                    + " was elected instead of node " + NodeId.ofRaftId(target) + ". Ask again."));
+                    + " was elected instead of node " + NodeId.ofRaftId(target) + ". Retry the transfer."));
         } else if (raft.role() == Role.LEADER && !raft.leadTransferPending()) {
             waiting.completeExceptionally(new ReplicaException.Busy("node " + NodeId.ofRaftId(target)
-                    + " did not take over within an election timeout; its GET /actuator/raft may tell an impediment."
-                    + " Node " + NodeId.ofRaftId(raft.id()) + " goes on leading."));
+                    + " did not take over within an election timeout; check the impediment in its GET"
+                    + " /actuator/raft. Node " + NodeId.ofRaftId(raft.id()) + " is still the leader."));
         } else if (deadline.hasPassedAt(nowMillis)) {
             waiting.completeExceptionally(new ReplicaException.OutcomeUnknown(
-                    "no new leader was known in time. See " + howTo.listMembers() + " before you ask again."));
+                    "timed out waiting for a new leader. Check " + howTo.listMembers() + " before retrying."));
         } else {
             return;
         }

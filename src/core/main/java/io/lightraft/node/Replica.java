@@ -354,7 +354,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 () -> idle.complete(true));
         if (!idle.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join()) {
-            log.warn("some requests were still open when this node had to stop");
+            log.warn("Some requests were still pending when this node stopped");
         }
     }
 
@@ -427,7 +427,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 return;
             }
             if (drained) { // the apply worker may still ask the loop, which has ended
-                log.info("while this node was being stopped: {}", String.valueOf(cause));
+                log.info("Error while stopping this node: {}", String.valueOf(cause));
                 return;
             }
             failure = String.valueOf(cause.getMessage() == null ? cause : cause.getMessage());
@@ -435,7 +435,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         // Our own exceptions have a message for the operator, which is logged last. The stack trace is for developers.
         log.atLevel(cause.getClass().getName().startsWith("io.lightraft.") ? Level.DEBUG : Level.ERROR)
                 .setCause(cause)
-                .log("where this node failed");
+                .log("Stack trace of this node's failure");
         log.error("this node stops: {}", failure);
         stopLoop();
         onFailure.accept(cause);

@@ -47,7 +47,7 @@ final class ReplicaEffects implements Effects {
     }
 
     private Workers workers() {
-        return Objects.requireNonNull(workers, "drive() comes before the loop's start");
+        return Objects.requireNonNull(workers, "drive() must be called before the loop starts");
     }
 
     @Override

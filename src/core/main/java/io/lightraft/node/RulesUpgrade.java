@@ -64,7 +64,7 @@ final class RulesUpgrade {
             return;
         }
         if (raises && known > inForce) {
-            log.info("all members know version {} of what entries mean; it comes into force", known);
+            log.info("All members support version {} of the rules; activating it", known);
         }
         int version = isNew ? knownToAllThatReported() : raises ? known : inForce;
         underWay = true;

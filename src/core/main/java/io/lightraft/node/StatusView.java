@@ -97,7 +97,7 @@ final class StatusView {
         int voters = membership.voters().size();
         String what = reachable <= voters / 2
                 ? "no quorum: "
-                : raft.leaderId() == 0 ? "no leader: an election is under way, " : "no answer in time: ";
+                : raft.leaderId() == 0 ? "no leader: an election is in progress, " : "no answer in time: ";
         @Nullable String sought = describeAddressMismatch();
         return what + reachable + " of " + voters + " voters reachable" + without(blank)
                 + (sought == null ? "" : "; " + sought);
@@ -136,7 +136,7 @@ final class StatusView {
         if (blank.isEmpty()) {
             return "";
         }
-        return ", without " + NodeId.namesOfRaftIds(blank) + ", which "
+        return ", not counting " + NodeId.namesOfRaftIds(blank) + ", which "
                 + (blank.size() == 1 ? "has no data. If its disk is" : "have no data. If their disks are")
                 + " lost for good, see " + config.howTo().recover();
     }

@@ -96,7 +96,7 @@ final class BackgroundQuery {
             try {
                 while (!queue.tryTransfer(row, POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                     if (unwanted) {
-                        throw new IOException("nobody waits for the rows");
+                        throw new IOException("the query was abandoned by its client");
                     }
                 }
             } catch (InterruptedException e) {

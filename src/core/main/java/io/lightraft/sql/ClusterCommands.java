@@ -135,8 +135,9 @@ public final class ClusterCommands {
         }
         // The first byte of a command is its format, which is also the first version of the rules that can read it.
         if (rulesVersion.getAsInt() < bytes[0] || rulesVersion.getAsInt() < 2 && bytes.length > Command.PART_BYTES) {
-            throw new ReplicaException.Busy("some node of the cluster runs an older release, which can't read this"
-                    + " write. Nothing was done; upgrade all nodes, and try again.");
+            throw new ReplicaException.Busy(
+                    "a node of the cluster runs an older release that does not support this write. Nothing"
+                            + " was done; upgrade all nodes, then retry.");
         }
         return bytes;
     }
@@ -145,12 +146,12 @@ public final class ClusterCommands {
             InputStream command, LongCommand.Log<List<StatementResult>> log, Deadline deadline) {
         return deadline.await(
                 LongCommand.append(command, log, deadline),
-                () -> unknown("the deadline passed"),
+                () -> unknown("the request timed out"),
                 () -> unknown("this node is shutting down"));
     }
 
     private static ReplicaException unknown(String why) {
         return new ReplicaException.OutcomeUnknown("outcome unknown: " + why
-                + " while the write was under way. It may still take effect: look before you repeat it.");
+                + " while the write was in progress. It may still be applied: check before retrying.");
     }
 }

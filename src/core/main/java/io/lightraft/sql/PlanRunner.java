@@ -22,7 +22,8 @@ final class PlanRunner {
 
     private static final String NOT_RUN = "not run: a statement before it failed";
     private static final String NO_MEMORY =
-            "outcome unknown: a result needs more memory than this node has now. Look what was done.";
+            "outcome unknown: this node does not have enough memory for a result. Check which"
+                    + " statements were applied before retrying.";
     private static final String READ_ONLY = "attempt to write a readonly database: ";
 
     private final Reads reads;
@@ -175,7 +176,8 @@ final class PlanRunner {
                 answers.failed(
                         why == null ? SqlErrors.REFUSED : SqlErrors.READONLY,
                         why == null
-                                ? "temporary tables, views and triggers live as long as their transaction here: BEGIN first"
+                                ? "temporary tables, views and triggers are supported only inside a"
+                                        + " transaction, and end with it: run BEGIN first"
                                 : READ_ONLY + why);
             }
             case SETTING -> {

@@ -42,7 +42,7 @@ final class ReadConnection extends ProgressHandler {
     static final String WRITE_REFUSED = "attempt to change database via query operation";
     static final String TIMED_OUT = "query timeout";
     private static final String TOO_LARGE =
-            "the result needs more memory than this node has now. Ask for less of it at once.";
+            "the result needs more memory than this node has available. Select fewer rows or columns.";
     private static final Pattern INTEGRITY_CHECK =
             Pattern.compile("PRAGMA\\s+(main\\.)?(integrity|quick)_check\\b", Pattern.CASE_INSENSITIVE);
 
@@ -267,7 +267,7 @@ final class ReadConnection extends ProgressHandler {
         } catch (OutOfMemoryError e) {
             // The usual cause is a few huge values, which are free again by now. So neither the connection nor the node
             // has to end.
-            log.warn("A query needed more memory than there is: {}", e.getMessage());
+            log.warn("A query ran out of memory: {}", e.getMessage());
             sink.failed(SqlErrors.NO_MEMORY, TOO_LARGE);
             return;
         }

@@ -177,7 +177,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
 
     private ReplicaException unreadable(SQLException e) {
         return new ReplicaException.Stopped("This node can't read " + machine.file() + ": " + SqlErrors.message(e)
-                + ". Ask another node, and look at this one's disk.");
+                + ". Use another node, and check this node's disk.");
     }
 
     @Override
@@ -243,12 +243,12 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     private void acquire(Deadline deadline) {
         try {
             if (!free.tryAcquire(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new ReplicaException.Busy("All " + size + " readers of this node were busy until the deadline."
-                        + " Try again, or ask another node.");
+                throw new ReplicaException.Busy("Timed out waiting for a read connection: all " + size
+                        + " readers of this node were busy. Retry, or use another node.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ReplicaException.Busy("The wait for a reader was interrupted. Try again.");
+            throw new ReplicaException.Busy("Interrupted while waiting for a read connection. Retry the query.");
         }
     }
 
@@ -325,8 +325,8 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
             boolean wanted = free.hasQueuedThreads();
             busy.stream()
                     .filter(reader -> wanted && reader.isUnreadFor(CLIENT_TIMEOUT) && !reader.isStuck(Duration.ZERO))
-                    .forEach(reader -> reader.interrupt("interrupted: others wait for a reader of this node, and this"
-                            + " answer was not read for " + CLIENT_TIMEOUT.toSeconds() + " s"));
+                    .forEach(reader -> reader.interrupt("interrupted: the client did not read this result for "
+                            + CLIENT_TIMEOUT.toSeconds() + " s, and other queries need its read connection"));
             overdue = busy.stream().filter(reader -> reader.isStuck(TIMEOUT)).toList();
             busy.forEach(ReadConnection::enforceDeadline);
             overdue.forEach(busy::remove);
@@ -338,7 +338,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     /** Interrupts running reads and closes all connections. New reads wait, up to their deadlines. */
     @Override
     public void suspend() {
-        suspended = closeAll("interrupted: the database file is being replaced. Ask again.");
+        suspended = closeAll("interrupted: the database file is being replaced. Retry the query.");
     }
 
     @Override
@@ -351,7 +351,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     @Override
     public void close() {
         if (!clock.isShutdown()) {
-            closeAll("interrupted: this node is shutting down. Ask another one.");
+            closeAll("interrupted: this node is shutting down. Use another node.");
             clock.shutdownNow();
         }
     }

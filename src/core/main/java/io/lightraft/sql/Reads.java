@@ -159,8 +159,9 @@ final class Reads {
     static <T> T await(CompletableFuture<T> future, Deadline deadline) {
         return deadline.await(
                 future,
-                () -> new ReplicaException.NoLeader("The deadline passed before the leader answered. Try again."),
+                () -> new ReplicaException.NoLeader(
+                        "Timed out waiting for the leader to confirm the read. Retry the query."),
                 () -> new ReplicaException.Stopped(
-                        "The wait was interrupted: this node is shutting down. Ask another one."));
+                        "The read was interrupted: this node is shutting down. Use another node."));
     }
 }

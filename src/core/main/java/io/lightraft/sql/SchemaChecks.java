@@ -196,7 +196,7 @@ final class SchemaChecks {
             if (text.kind() == Kind.REFUSED) {
                 views.put(
                         name.toLowerCase(Locale.ROOT),
-                        "the view " + Token.quoted(name) + " is for reading only: " + text.refusal());
+                        "the view " + Token.quoted(name) + " can't be used in a write: " + text.refusal());
             }
         });
         // A view that reads such a view also differs from node to node.

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionTransactions {
 
     private static final String ROLLED_BACK = "the transaction was rolled back: ";
-    private static final String AGAIN = ". Begin it again.";
+    private static final String AGAIN = ". Retry it from BEGIN.";
     private static final String AND_OVER = " (the transaction was rolled back)";
 
     private final TransactionClient client;
@@ -82,7 +82,7 @@ final class SessionTransactions {
                     open.savepoints.follow(control);
                     answers.nothing(); // the leader hears of it with its first statement
                 } else {
-                    open.failure = "it could not begin"; // cleared once it has begun
+                    open.failure = "BEGIN failed"; // cleared once it has begun
                     send(call, open, step, answers);
                 }
             }
@@ -119,7 +119,8 @@ final class SessionTransactions {
             answers.failed(SqlErrors.NOT_DONE, ROLLED_BACK + open.failure + AGAIN);
         } else {
             answers.failed(
-                    SqlErrors.NOT_DONE, "not run: " + ROLLED_BACK + open.failure + ". ROLLBACK or COMMIT ends it.");
+                    SqlErrors.NOT_DONE,
+                    "not run: " + ROLLED_BACK + open.failure + ". Send ROLLBACK or COMMIT to end it.");
         }
     }
 
@@ -174,7 +175,7 @@ final class SessionTransactions {
             answers.failed(
                     SqlErrors.NOT_DONE,
                     begins
-                            ? "the transaction was not begun: " + reply.message() + ". Try again."
+                            ? "the transaction could not be started: " + reply.message() + ". Try again."
                             : ROLLED_BACK + reply.message() + AGAIN);
         }
     }
@@ -211,8 +212,9 @@ final class SessionTransactions {
                 yield stale ? failed : new Failed(failed.code(), failed.message() + AND_OVER);
             }
             case UNKNOWN ->
-                throw new ReplicaException.OutcomeUnknown("outcome unknown: " + reply.message() + " while the"
-                        + " transaction was being committed. Look whether it took effect before you repeat it.");
+                throw new ReplicaException.OutcomeUnknown("outcome unknown: " + reply.message()
+                        + " while the transaction was being committed. Check whether it was applied"
+                        + " before retrying.");
             case OPEN, GONE, NOT_DONE, NOT_LEADER, NOT_KNOWN ->
                 new Failed(SqlErrors.NOT_DONE, ROLLED_BACK + reply.message() + AGAIN);
         };

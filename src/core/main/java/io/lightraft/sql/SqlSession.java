@@ -118,7 +118,8 @@ public final class SqlSession implements AutoCloseable {
     public List<StatementResult> execute(List<Statement> statements, WriteOptions write) {
         if (session.isInTransaction()) {
             throw new IllegalStateException(
-                    "a transaction is open: end it before statements that are a write of their own");
+                    "a transaction is open: commit or roll it back before running statements that"
+                            + " form their own transaction");
         }
         Collector collector = new Collector(session);
         try {
@@ -155,6 +156,6 @@ public final class SqlSession implements AutoCloseable {
             return value;
         }
         throw new IllegalArgumentException(
-                "SQLite has no values of " + value.getClass() + ": give a Long, Double, String, byte[] or null");
+                "unsupported parameter type " + value.getClass() + ": use Long, Double, String, byte[] or null");
     }
 }

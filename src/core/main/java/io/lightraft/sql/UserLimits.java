@@ -22,7 +22,9 @@ public record UserLimits(String user, int workMs, int statements, AtomicInteger 
 
     /** Adds the user's time limit, if there is one, to a timeout message. */
     String explain(String timedOut) {
-        return workMs == 0 ? timedOut : timedOut + "; " + user + " has " + workMs + " ms for a statement (workMs)";
+        return workMs == 0
+                ? timedOut
+                : timedOut + "; the time limit of user " + user + " is " + workMs + " ms per statement (workMs)";
     }
 
     /**
@@ -33,8 +35,9 @@ public record UserLimits(String user, int workMs, int statements, AtomicInteger 
     void begin() {
         if (statements > 0 && running.incrementAndGet() > statements) {
             end();
-            throw new ReplicaException.Busy(user + " may run " + statements
-                    + " at once at this node (statements), and does. Nothing was done; try again when one has ended.");
+            throw new ReplicaException.Busy(user + " has reached the limit of " + statements
+                    + " concurrent statements on this node (statements). Nothing was done; retry when one"
+                    + " has finished.");
         }
     }
 

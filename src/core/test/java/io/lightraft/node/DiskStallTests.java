@@ -28,7 +28,7 @@ class DiskStallTests {
             assertThat(write).isCompleted();
         });
         assertThat(stalled.status().ready()).isFalse();
-        assertThat(stalled.status().impediment()).matches("the disk has not answered for \\d+ ms");
+        assertThat(stalled.status().impediment()).matches("the disk has not responded for \\d+ ms");
 
         stalled.diskHangs = false;
         cluster.run(TIMEOUT);

@@ -78,8 +78,8 @@ class EntryFormatTests {
         header[0] = 2;
         assertThatThrownBy(() -> CommittedEntry.of(new Entry(1, 17, EntryType.NORMAL, header), false))
                 .isInstanceOf(UnappliableEntryException.class)
-                .hasMessageStartingWith("the entry at index 17 can't be applied: entry format version 2 is not known to"
-                        + " this release (it knows 1); start a newer release. ");
+                .hasMessageStartingWith(
+                        "the entry at index 17 can't be applied: entry format version 2 is not supported");
 
         byte[] change = golden.bytes("member-change");
         change[0] = (byte) 200;

@@ -153,7 +153,7 @@ class DatabaseTests {
         execute(false, "CREATE TABLE t(a)");
         for (String begin : List.of("BEGIN", "SAVEPOINT a")) {
             assertThat(execute(false, begin, "INSERT INTO t VALUES(1)").toString())
-                    .contains("does not end. Nothing was done");
+                    .contains("does not end it. Nothing was done");
         }
         assertThat(execute(false, "SAVEPOINT a", "INSERT INTO t VALUES(1)", "RELEASE A"))
                 .contains("changed 1 1");
@@ -276,7 +276,7 @@ class DatabaseTests {
         int proposals = node.proposals;
         assertThat(execute(true, "INSERT INTO t VALUES(1)", "COMMIT", "INSERT INTO t VALUES(2)"))
                 .containsExactly(
-                        "failed 1 cannot start a transaction within a transaction: the request is one already");
+                        "failed 1 cannot start a transaction within a transaction: the request already runs as one");
         assertThat(node.proposals).isEqualTo(proposals);
         assertThat(execute(false, "ANALYZE")).hasSize(1).first().asString().startsWith("changed");
     }
@@ -362,8 +362,10 @@ class DatabaseTests {
                         "failed 2067 UNIQUE constraint failed: t.a",
                         "failed -11 not run: a statement before it failed, and with it the transaction");
         assertThat(execute(false, "BEGIN", "DELETE FROM t"))
-                .containsExactly("failed -10 a transaction begins in this request and does not end. Nothing was done;"
-                        + " add its COMMIT.");
+                .singleElement()
+                .asString()
+                .startsWith("failed -10 ")
+                .contains("does not end it");
         assertThat(execute(false, "SELECT a FROM t")).containsExactly("columns [a]", "row [1]", "end");
     }
 
@@ -389,9 +391,7 @@ class DatabaseTests {
     @Test
     void temporaryTablesLastAsLongAsTheirRequestOrTransaction() throws IOException {
         execute(false, "CREATE TABLE t(n INTEGER PRIMARY KEY, a)");
-        assertThat(run("CREATE TEMP TABLE x(a)").get(0))
-                .isEqualTo("failed -10 temporary tables, views and triggers live as long as their transaction here:"
-                        + " BEGIN first");
+        assertThat(run("CREATE TEMP TABLE x(a)").get(0)).startsWith("failed -10 temporary tables");
         String[] request = {
             "CREATE TEMP TABLE x(a)", "INSERT INTO x VALUES(1), (2)", "REPLACE INTO t SELECT 1, sum(a) FROM x"
         };

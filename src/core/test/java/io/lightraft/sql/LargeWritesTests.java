@@ -206,7 +206,7 @@ class LargeWritesTests {
         // The timeout is a result, because clients retry when the node is busy, and a retry would take as long.
         assertThat(sink.lines)
                 .containsExactly("failed -13 execute timeout: nothing was done, as it took longer than 300"
-                        + " ms (workMs, or the client's own limit)");
+                        + " ms (workMs, or the client's timeout)");
         assertThat(run("INSERT INTO t(b) VALUES(1)")).containsExactly("changed 1 1");
     }
 

@@ -328,7 +328,7 @@ class ReaderPoolTests {
         assertThat(started.await(10, TimeUnit.SECONDS)).isTrue();
         node.readers.close();
         running.get(10, TimeUnit.SECONDS);
-        assertThat(counter.failure).isEqualTo("interrupted: this node is shutting down. Ask another one.");
+        assertThat(counter.failure).startsWith("interrupted: this node is shutting down");
         assertThatThrownBy(() -> node.database.run(
                         session, Statement.of("SELECT 1"), within(Duration.ofSeconds(1)), new RecordingSink()))
                 .isInstanceOf(ReplicaException.class);

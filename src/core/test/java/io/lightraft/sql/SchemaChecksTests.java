@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SchemaChecksTests {
 
     private static final Duration SOON = Duration.ofSeconds(10);
-    private static final String REFUSED = "failed -10 SQLite would need gigabytes to prepare this";
+    private static final String REFUSED = "failed -10 the statement is too complex";
 
     @TempDir
     Path directory;

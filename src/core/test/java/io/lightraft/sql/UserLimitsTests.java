@@ -67,7 +67,7 @@ class UserLimitsTests {
     void whatRunsForLongerThanItsUserMayIsEndedAndTold() {
         Session session = sessionOf(new UserLimits("ann", 50, 0, new AtomicInteger()));
         assertThat(answer(session, ENDLESS + "SELECT count(*) FROM n"))
-                .contains("query timeout; ann has 50 ms for a statement (workMs)");
+                .contains("query timeout", "ann is 50 ms", "(workMs)");
         assertThat(answer(session, "INSERT INTO t " + ENDLESS + "SELECT i FROM n"))
                 .contains("nothing was done, as it took longer than 50 ms (workMs");
         assertThat(answer(session, "SELECT count(*) FROM t")).contains("row [0]");
@@ -98,7 +98,7 @@ class UserLimitsTests {
 
         assertThatThrownBy(() -> answer(sessionOf(ann), "SELECT 1"))
                 .isInstanceOf(ReplicaException.Busy.class)
-                .hasMessageStartingWith("ann may run 1 at once at this node (statements), and does. Nothing was done");
+                .hasMessageContainingAll("ann has reached the limit of 1", "(statements)", "Nothing was done");
         assertThat(answer(new Session(), "SELECT 1")).as("others").contains("row [1]");
 
         await().until(() -> {

@@ -165,7 +165,7 @@ class AdminTests {
                 .isEqualTo("LEARNER");
         refuse(demoted, "POST", "members/" + demoted + "/demote", "", 422, "already a permanent learner");
         succeed(leader, "POST", "leader", "{\"nodeId\":" + other + "}");
-        refuse(leader, "POST", "leader", "{\"nodeId\":" + demoted + "}", 422, "no voter");
+        refuse(leader, "POST", "leader", "{\"nodeId\":" + demoted + "}", 422, "not a voter");
         // The new leader checks its learners every few ticks. Wait long enough for it to promote this one by mistake.
         cluster.http(demoted).run("INSERT INTO t(n) VALUES(NULL)");
         await().during(Duration.ofMillis(1500))
@@ -339,7 +339,7 @@ class AdminTests {
         refuse(0, "POST", "leader", "{\"nodeId\":1,\"nodeId\":2}", 400, "Duplicate");
         refuse(0, "POST", "leader", "{\"node\":1}", 400, "nodeId");
         refuse(0, "POST", "leader?timeout=soon", "{\"nodeId\":1}", 400, "duration");
-        refuse(0, "POST", "leader", "{\"nodeId\":7}", 422, "no voter");
+        refuse(0, "POST", "leader", "{\"nodeId\":7}", 422, "not a voter");
         refuse(0, "POST", "members", "{\"nodeId\":1}", 422, "already");
         refuse(0, "POST", "members", "{\"nodeId\":7}", 422, "lightraft.toml");
         refuse(0, "DELETE", "members/x", "", 400, "not a valid node id");

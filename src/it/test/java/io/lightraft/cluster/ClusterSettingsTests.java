@@ -56,7 +56,7 @@ class ClusterSettingsTests {
                 assertThat(cluster.http(node).query(longStatement, "").text()).contains("statementBytes");
             }
             assertThat(settings(cluster, other, "POST", "{\"statementByte\":5000}"))
-                    .contains("there is no setting", "statementBytes");
+                    .contains("unknown setting", "statementBytes");
             assertThat(settings(cluster, other, "POST", "{\"statementBytes\":1}"))
                     .contains("must be 1024 to");
         }

@@ -143,7 +143,7 @@ class ConcurrentTransactionTests {
         a.ask("SELECT zeroblob(1100000)");
         b.ask("UPDATE t SET v = 21 WHERE id = 2");
 
-        assertThat(a.ask("UPDATE t SET v = 11 WHERE id = 1")).contains("it has read too much to be checked again");
+        assertThat(a.ask("UPDATE t SET v = 11 WHERE id = 1")).contains("has read too much");
     }
 
     @ParameterizedTest

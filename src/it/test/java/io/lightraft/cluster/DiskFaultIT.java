@@ -75,8 +75,7 @@ class DiskFaultIT {
         int last = cluster.leader();
         assertThat(leaders).doesNotContain(last).doesNotHaveDuplicates();
         disks.get(last).fillUpTo(1 << 20);
-        await().atMost(TIMEOUT)
-                .until(() -> impediment(last).startsWith("disk full: less than the 32 MiB of minFreeBytes"));
+        await().atMost(TIMEOUT).until(() -> impediment(last).startsWith("disk full: less than 32 MiB (minFreeBytes)"));
         await().atMost(TIMEOUT).untilAsserted(() -> {
             HttpSql.Reply refused = cluster.http(1).execute("5s", "INSERT INTO t(filler) VALUES('refused')");
             assertThat(refused.status()).isEqualTo(503);
@@ -117,7 +116,7 @@ class DiskFaultIT {
         System.out.println("acknowledged before the disk was full: " + acknowledged.size() + "; then: " + reply.text());
         assertThat(reply.text()).containsPattern("outcome unknown|disk full on node");
         await().atMost(TIMEOUT)
-                .until(() -> (impediment(0) + impediment(1) + impediment(2)).contains("disk full: no room to apply"));
+                .until(() -> (impediment(0) + impediment(1) + impediment(2)).contains("disk full: can't apply"));
 
         disk.clear();
         await().atMost(TIMEOUT).until(() -> (impediment(0) + impediment(1) + impediment(2)).isEmpty());

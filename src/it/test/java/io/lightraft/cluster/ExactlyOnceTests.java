@@ -86,7 +86,7 @@ class ExactlyOnceTests {
         }
         HttpSql.Reply other = cluster.http(leader).executeOnce("key 0", "5s", "DELETE FROM t");
         assertThat(other.status()).isEqualTo(422);
-        assertThat(other.text()).contains("key 0", "another request");
+        assertThat(other.text()).contains("key 0", "different request");
 
         cluster.stopFollowersFirst();
         cluster.files.assertSameRows();
@@ -126,7 +126,7 @@ class ExactlyOnceTests {
             assertThat(cluster.http(node).executeOnce("failing", "5s", write).status())
                     .isEqualTo(422);
             try (NcClient nc = cluster.nc(node)) {
-                assertThat(nc.ask(".once both0 DELETE FROM u")).contains("both0", "another request");
+                assertThat(nc.ask(".once both0 DELETE FROM u")).contains("both0", "different request");
             }
         }
         assertThat(cluster.http(0).rows("SELECT count(*) FROM u")).containsExactly("4");

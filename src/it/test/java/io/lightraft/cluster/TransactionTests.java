@@ -198,7 +198,7 @@ class TransactionTests {
         assertThat(a.ask("RELEASE one")).isEqualTo("OK\n");
         assertThat(a.inTransaction).isFalse();
         assertThat(a.ask("RELEASE nowhere")).contains("no such savepoint: nowhere");
-        assertThat(a.ask("SAVEPOINT '_LightRaft_entry'")).contains("\"_LightRaft_entry\" is closed: names that begin");
+        assertThat(a.ask("SAVEPOINT '_LightRaft_entry'")).contains("\"_LightRaft_entry\" is reserved");
         assertThat(values(b)).isEqualTo("11,20");
     }
 

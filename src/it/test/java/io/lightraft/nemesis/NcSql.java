@@ -15,7 +15,8 @@ final class NcSql implements Sql {
     private static final Pattern AFFECTED = Pattern.compile("(\\d+) rows? affected\n");
 
     /** Matches the advice in errors that the statement itself did not cause. */
-    private static final Pattern NOT_DONE = Pattern.compile("Nothing was done|[Rr]etry |Try again|[Aa]sk another");
+    private static final Pattern NOT_DONE =
+            Pattern.compile("Nothing was done|[Rr]etry |Try again|([Aa]sk|[Uu]se) another");
 
     private final InetSocketAddress node;
     private final int timeoutMillis;

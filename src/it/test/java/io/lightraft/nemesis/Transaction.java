@@ -39,7 +39,7 @@ final class Transaction implements AutoCloseable {
                 throw new IllegalStateException("nothing but COMMIT has an outcome that can't be known: " + text);
             }
             boolean over = text.contains("the transaction was rolled back")
-                    || text.contains("the transaction was not begun")
+                    || text.contains("the transaction could not be started")
                     || text.contains("database is locked");
             return over
                     ? Reply.without(Fate.REFUSED, text)

@@ -48,9 +48,9 @@ class FailedNodeTests {
                     await().untilAsserted(() -> assertThat(events).hasSize(1));
                     Health health = node.health(true);
                     assertThat(health.getStatus()).isEqualTo(Status.DOWN);
-                    assertThat(health.getDetails().toString()).contains("was deleted while this node ran");
+                    assertThat(health.getDetails().toString()).contains("was deleted while this node was running");
                     assertThatThrownBy(() -> db.update("INSERT INTO t VALUES(1)"))
-                            .hasStackTraceContaining("was deleted while this node ran");
+                            .hasStackTraceContaining("was deleted while this node was running");
                     assertThat(context.isRunning()).isTrue();
                 });
     }

@@ -81,11 +81,11 @@ public final class BackupFile {
         int primary = code & 0xFF;
         if (primary == SqlErrors.BUSY) {
             throw new IOException("another program has kept " + file + " locked for "
-                    + DatabaseSnapshot.TIMEOUT_MILLIS / 1000 + " seconds. It holds what it held; try again, or name"
-                    + " another file");
+                    + DatabaseSnapshot.TIMEOUT_MILLIS / 1000
+                    + " seconds. The file is unchanged; retry, or choose another file");
         }
         if (primary == SqlErrors.FULL) {
-            throw new IOException("there is no room to write " + file + ". It holds what it held");
+            throw new IOException("not enough disk space to write " + file + ". The file is unchanged");
         }
         return false;
     }

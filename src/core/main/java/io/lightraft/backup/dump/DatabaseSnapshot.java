@@ -91,8 +91,9 @@ public final class DatabaseSnapshot implements AutoCloseable {
     }
 
     private static IOException diskFull(Path directory) {
-        return new IOException("there is no room for a copy of the database in " + directory
-                + ". Make room there, or name another directory: java -Djava.io.tmpdir=DIRECTORY -jar …");
+        return new IOException("not enough disk space in " + directory
+                + " for a copy of the database. Free some space, or choose another directory: java"
+                + " -Djava.io.tmpdir=DIRECTORY -jar …");
     }
 
     /** Copies all pages in one step. A backup in several steps would restart whenever another program writes. */
@@ -109,7 +110,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
         int primary = code & 0xFF;
         if (primary == SqlErrors.BUSY) {
             throw new IOException("another program has kept " + file + " locked for " + TIMEOUT_MILLIS / 1000
-                    + " seconds. Let it end its transaction, or stop it, and try again");
+                    + " seconds. Wait for its transaction to end, or stop it, then retry");
         } else if (primary == SqlErrors.READONLY || primary == SQLiteErrorCode.SQLITE_CANTOPEN.code) {
             copyFiles(file);
         } else if (primary == SqlErrors.FULL) {
@@ -136,8 +137,9 @@ public final class DatabaseSnapshot implements AutoCloseable {
                 return;
             }
         }
-        throw new IOException("another program writes to " + file + ", and can't be locked out, as this user may not"
-                + " write to " + file.getParent() + ". Load it as a user who may");
+        throw new IOException("another program is writing to " + file
+                + ", and locking the file needs write permission on " + file.getParent()
+                + ". Run the load as a user who has it");
     }
 
     private static void copy(Path from, Path to) throws IOException {

@@ -66,22 +66,21 @@ public final class DiskSpaceOnNodes {
             return List.of(); // fits even if it doesn't compress at all
         }
         long packed = packedBytes(file);
-        String need =
-                "on its way to the nodes it takes " + (bytes + 2 * packed >> 20) + " MiB for a while, and the disk of ";
+        String need = "loading the database temporarily needs " + (bytes + 2 * packed >> 20) + " MiB, and the disk of ";
         if (room < 2 * packed) {
-            throw new IOException(
-                    need + directory + " has no room for that. Nothing was changed; make room there, and on all nodes");
+            throw new IOException(need + directory
+                    + " has too little free space. Nothing was changed; free some space there and on all nodes");
         }
         List<Disk> full =
                 disks.stream().filter(disk -> disk.lacks(bytes + 2 * packed)).toList();
         if (full.isEmpty()) {
             return List.of();
         }
-        String lacking = need + names(full) + " has no room for that";
+        String lacking = need + names(full) + " has too little free space";
         if (2 * voters(full) >= voters(disks)) {
-            throw new IOException(lacking + ". Nothing was changed; make room there, and try again");
+            throw new IOException(lacking + ". Nothing was changed; free some space there, then retry");
         }
-        String note = lacking + ". Make room there: until then it takes no reads and writes";
+        String note = lacking + ". Free some space there: until then that node serves no reads or writes";
         log.warn("loading a database: {}", note);
         return List.of(note);
     }

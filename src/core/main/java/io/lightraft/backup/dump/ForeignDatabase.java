@@ -74,10 +74,10 @@ final class ForeignDatabase {
             }
             openAsNodesDo();
             notes.replaceAll(note -> note.replaceAll("\\p{Cntrl}", "?")); // names may hold anything
-            notes.forEach(note -> log.info("of the database that is to be loaded: {}", note));
+            notes.forEach(note -> log.info("Note on the database being loaded: {}", note));
             return notes;
         } catch (IOException | SQLException | DataAccessException e) {
-            throw new ReplicaException.Rejected("the " + (madeHere ? "database that the text makes" : "SQLite file")
+            throw new ReplicaException.Rejected("the " + (madeHere ? "SQL script" : "SQLite file")
                     + " can't be loaded: " + NodeFault.reason(e) + ". Nothing was changed.");
         } finally {
             session.setCanceller(null);
@@ -90,7 +90,7 @@ final class ForeignDatabase {
             try {
                 some.close();
             } catch (SQLException e) {
-                log.warn("can't close the functions of a connection: {}", SqlErrors.message(e));
+                log.warn("Can't remove the SQL functions of a connection: {}", SqlErrors.message(e));
             }
         }
     }
@@ -99,7 +99,8 @@ final class ForeignDatabase {
         try (SQLiteConnection connection = SqliteConnections.openCopy(file)) {
             JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
             if (!"UTF-8".equals(jdbc.queryForObject("PRAGMA encoding", String.class))) {
-                throw new IOException("its text is in UTF-16. Load what sqlite3's .dump makes of it");
+                throw new IOException(
+                        "UTF-16 databases are not supported. Export it with sqlite3's .dump, and load that");
             }
             if (jdbc
                     .queryForList(
@@ -108,7 +109,7 @@ final class ForeignDatabase {
                             String.class)
                     .stream()
                     .anyMatch(SqlText::namesSecrets)) {
-                throw new IOException("its schema names _lightraft_registry, which is closed");
+                throw new IOException("its schema refers to _lightraft_registry, which is reserved");
             }
         }
     }
@@ -151,8 +152,8 @@ final class ForeignDatabase {
             }
         } catch (SQLException e) {
             if (!rules.allowsLikeInSchema() && SqlErrors.message(e).contains("non-deterministic")) {
-                throw new IOException("its schema has LIKE in an index or a generated column, and some node of the"
-                        + " cluster runs an older release, which would end with it. Upgrade all nodes first");
+                throw new IOException("its schema has LIKE in an index or a generated column, and a node of the cluster"
+                        + " runs an older release that does not support that. Upgrade all nodes first");
             }
             throw e;
         }

@@ -75,14 +75,14 @@ final class IntegrityCheck {
                     indexes.merge(ofIndex.group("name"), complaint, (a, b) -> a.startsWith(REPEATS) ? b : a);
                 } else if (!OF_VALUES.matcher(complaint).matches()) {
                     throw new IOException("it is damaged: " + complaint
-                            + ". What can be saved, sqlite3's .recover writes as SQL, which can be loaded");
+                            + ". Run sqlite3's .recover on it, and load the SQL that it writes");
                 }
             }
             indexes.keySet().removeAll(seen);
             if (indexes.isEmpty()) {
                 complaints.stream()
                         .filter(complaint -> OF_VALUES.matcher(complaint).matches())
-                        .forEach(complaint -> notes.add("some rows are not as their table wants them: " + complaint));
+                        .forEach(complaint -> notes.add("some rows violate their table's constraints: " + complaint));
                 return;
             }
             rebuild(indexes, complaints);
@@ -157,18 +157,20 @@ final class IntegrityCheck {
         try (SQLiteConnection connection = connections.open()) {
             for (Map.Entry<String, String> index : indexes.entrySet()) {
                 String name = Token.quoted(index.getKey());
-                String reason = index.getValue().startsWith(UNCHECKED) ? "couldn't be checked" : "didn't fit its table";
+                String reason =
+                        index.getValue().startsWith(UNCHECKED) ? "couldn't be checked" : "didn't match its table";
                 try {
                     SqliteConnections.execute(connection, "REINDEX " + name);
-                    notes.add("the index " + name + " " + reason + ", and was made anew");
+                    notes.add("the index " + name + " " + reason + ", and was rebuilt");
                 } catch (SQLException e) {
                     String why = SqlErrors.message(e);
                     boolean repeats = SqlErrors.isPrimary(e, SqlErrors.CONSTRAINT);
                     if (repeats && !index.getValue().startsWith(REPEATS)) {
-                        throw new IOException("the index " + name + " doesn't fit its table, and can't be made anew: "
-                                + why + ". Remove the rows that repeat others, and load it again");
+                        throw new IOException("the index " + name
+                                + " doesn't match its table, and can't be rebuilt: " + why
+                                + ". Remove the duplicate rows, and load it again");
                     } else if (repeats) {
-                        notes.add("the index " + name + " is unique, and some rows repeat others: " + why);
+                        notes.add("the index " + name + " is unique, but its table has duplicate rows: " + why);
                     } else if (!StandIns.isMissing(e)) {
                         throw e;
                     } else if (complaints.contains(WRONG_COUNT + index.getKey())) {

@@ -72,7 +72,7 @@ public final class Loads {
         } catch (ZipException | EOFException e) {
             received.close();
             throw new ReplicaException.Rejected(
-                    "the gzip file is damaged, or its end is missing: " + e.getMessage() + ". Nothing was changed.");
+                    "the gzip file is damaged or truncated: " + e.getMessage() + ". Nothing was changed.");
         } catch (IOException | RuntimeException e) {
             received.close();
             throw e;
@@ -112,7 +112,8 @@ public final class Loads {
                 throws IOException {
             if (Files.size(file) == 0) {
                 throw new ReplicaException.Rejected(
-                        "there is nothing to load. Is the file there? Nothing was changed.");
+                        "there is nothing to load: the input is empty. Check that the file exists."
+                                + " Nothing was changed.");
             }
             boolean adds = !replace && hasTables(options);
             if (DatabaseSnapshot.isDatabase(file)) {

@@ -61,11 +61,11 @@ final class SchemaRepair {
             String table = text(object, "tbl_name");
             boolean isTable = type.equals("table");
             if (!isTable && namesReserved(name, text(object, "sql")) && (type.equals("view") || !isReserved(table))) {
-                leaveOut(type, name, "it reaches into Lightraft's own tables");
+                leaveOut(type, name, "it refers to Lightraft's own tables");
             } else if (!isTable
                     && hasVirtualTables
                     && ShadowTables.complaint(connection, text(object, "sql")) != null) {
-                leaveOut(type, name, "it reaches into a table in which a virtual table keeps its own data");
+                leaveOut(type, name, "it modifies a shadow table of a virtual table");
             } else if (type.equals("trigger") || type.equals("view")) {
                 checkWhatItReads(type, name, SqlText.parse(text(object, "sql")));
             } else if (isVirtual(object)) {
@@ -102,7 +102,7 @@ final class SchemaRepair {
         if (type.equals("trigger")) {
             leaveOut(type, name, definition.refusal());
         } else {
-            notes.add("the view " + Token.quoted(name) + " is for reading only: " + definition.refusal());
+            notes.add("the view " + Token.quoted(name) + " can't be used in a write: " + definition.refusal());
         }
     }
 
@@ -133,10 +133,10 @@ final class SchemaRepair {
             return;
         }
         if (tryRebuild(table) && complaint(name) == null && damage(writes) == null) {
-            notes.add("the index of the full-text table " + table + " didn't fit its rows, and was made anew");
+            notes.add("the index of the full-text table " + table + " didn't match its rows, and was rebuilt");
         } else if (damage != null) {
             throw new IOException("its virtual table " + table + " is damaged (" + (verdict == null ? damage : verdict)
-                    + "). DROP it, or make it anew, and load the file again");
+                    + "). Drop or recreate it, and load the file again");
         } else {
             notes.add("the virtual table " + table + " is damaged: " + verdict);
         }
@@ -209,12 +209,11 @@ final class SchemaRepair {
                 + rowid
                 + " = " + LARGEST_ROWID;
         if (isKey || fires || !attempt(renumber)) {
-            notes.add(
-                    "the table " + Token.quoted(table) + " has a row with the largest rowid there is, " + LARGEST_ROWID
-                            + ", so that no other can be added without a number of its own: give that row a smaller one");
+            notes.add("the table " + Token.quoted(table) + " has a row with the largest rowid, " + LARGEST_ROWID
+                    + ", after which SQLite picks rowids at random: give that row a smaller one");
         } else {
             notes.add("a row of the table " + Token.quoted(table)
-                    + " had the largest rowid there is, and got a smaller one");
+                    + " had the largest rowid possible, and was given a smaller one");
         }
     }
 

@@ -72,7 +72,7 @@ final class Script {
             sql = nextOfAll();
         }
         if (sql == null && isEmpty) {
-            throw failure(SqlErrors.ERROR, "there is no statement in the text");
+            throw failure(SqlErrors.ERROR, "the script contains no statement");
         }
         isEmpty = false;
         if (sql != null && unsaved != null && SqlText.parse(sql).kind() == SqlText.Kind.WRITE) {
@@ -191,8 +191,9 @@ final class Script {
             case REFUSED, UNKNOWN ->
                 throw failure(
                         SqlErrors.REFUSED,
-                        name + " is for sqlite3 itself, and what follows may rely on it. Let sqlite3 make a database of"
-                                + " the script, and load that",
+                        name + " is a command of the sqlite3 shell that is not supported, and later"
+                                + " statements may depend on it. Run the script with sqlite3, and load the"
+                                + " resulting database file",
                         1 + newlines);
         }
     }
@@ -207,8 +208,8 @@ final class Script {
         if (all == null) {
             throw failure(
                     SqlErrors.ERROR,
-                    "a name is not in UTF-8. Convert the text, with iconv say, or load the database file itself, which"
-                            + " keeps all as it is");
+                    "a name is not in UTF-8. Convert the script, for example with iconv, or load the"
+                            + " database file instead");
         }
         Token first = new SqlLexer(all).next();
         int start = first == null ? 0 : first.start();
@@ -250,7 +251,7 @@ final class Script {
             throw failure(parsed.code(), parsed.refusal());
         }
         if (parsed.control().kind() == TransactionControl.Kind.ROLLBACK) {
-            throw failure(SqlErrors.ABORT, "the script takes back what it did");
+            throw failure(SqlErrors.ABORT, "ROLLBACK is not allowed in a script that is loaded");
         }
         return parsed;
     }
@@ -261,7 +262,7 @@ final class Script {
     }
 
     SqlFailure unfinished() {
-        return failure(SqlErrors.ERROR, "the last transaction has no COMMIT: is the end missing?");
+        return failure(SqlErrors.ERROR, "the last transaction has no COMMIT: the script may be truncated");
     }
 
     private SqlFailure failure(int code, String message) {

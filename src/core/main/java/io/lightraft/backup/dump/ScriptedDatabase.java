@@ -86,7 +86,7 @@ final class ScriptedDatabase {
             session.setCanceller(() -> interrupt(connection));
             return new ScriptedDatabase(connection, script).run();
         } catch (SQLException e) {
-            throw new IOException("can't make a database of the text: " + SqlErrors.message(e), e);
+            throw new IOException("can't build a database from the script: " + SqlErrors.message(e), e);
         } finally {
             session.setCanceller(null);
         }

@@ -44,8 +44,8 @@ public record NodeAddresses(
                 known != null && known.staysLearner());
         if (!missing.isEmpty()) {
             throw new ReplicaException.Rejected(String.join(", ", missing) + (missing.size() == 1 ? " is" : " are")
-                    + " missing: the leader's " + howTo.nodesSetting() + " does not name node " + nodeId
-                    + ". Say where it is, each as \"host:port\".");
+                    + " missing: the leader's " + howTo.nodesSetting() + " does not list node " + nodeId
+                    + ". Give each address as \"host:port\".");
         }
         return member;
     }

@@ -29,9 +29,8 @@ public abstract sealed class ReplicaException extends RuntimeException {
 
         /** Creates the exception for a write with an idempotency key, which the client can safely send again. */
         public static OutcomeUnknown withKey() {
-            return new OutcomeUnknown(
-                    "outcome unknown: the write may or may not be done. Send it again with the same key:"
-                            + " it is done once, and answered with its result.");
+            return new OutcomeUnknown("outcome unknown: the write may or may not have been applied. Send it again with"
+                    + " the same key: it is applied at most once, and returns its result.");
         }
     }
 
@@ -54,8 +53,8 @@ public abstract sealed class ReplicaException extends RuntimeException {
          * @param reason as returned by {@link Replicator#quarantine}
          */
         public static Stopped inQuarantine(String reason) {
-            return new Stopped("this node is in quarantine: " + reason + " Nothing was done; use another node, until"
-                    + " this one goes on.");
+            return new Stopped("this node is in quarantine: " + reason
+                    + " Nothing was done; use another node until this one has recovered.");
         }
     }
 }

@@ -50,7 +50,8 @@ public interface Replicator<R> {
      *     ReplicaException.Busy} at the deadline
      */
     default CompletableFuture<WriteLock<R>> lockWrites(Duration timeout) {
-        return CompletableFuture.failedFuture(new ReplicaException.Rejected("there is no write lock here"));
+        return CompletableFuture.failedFuture(
+                new ReplicaException.Rejected("this replicator does not support the write lock"));
     }
 
     /**

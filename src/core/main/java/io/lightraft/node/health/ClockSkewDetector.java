@@ -67,7 +67,7 @@ public final class ClockSkewDetector {
     public String differences() {
         String text = peers.entrySet().stream()
                 .filter(peer -> Math.abs(peer.getValue().millis()) > MAX_SKEW_MILLIS)
-                .map(peer -> "that of node " + NodeId.ofRaftId(peer.getKey()) + " is "
+                .map(peer -> "node " + NodeId.ofRaftId(peer.getKey()) + "'s clock is "
                         + inWords(peer.getValue().millis()) + " this node's")
                 .collect(Collectors.joining(", "));
         return text.isEmpty() ? null : "the clocks differ: " + text;
@@ -84,7 +84,9 @@ public final class ClockSkewDetector {
             if (skewed.isEmpty()) {
                 log.info("the clocks of the nodes agree again");
             } else {
-                log.warn("{}. Set them right: CURRENT_TIMESTAMP is the time of whichever node leads", differences());
+                log.warn(
+                        "{}. Synchronize them, for example with NTP: CURRENT_TIMESTAMP uses the leader's clock",
+                        differences());
             }
         }
     }

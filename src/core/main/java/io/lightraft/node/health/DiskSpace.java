@@ -69,16 +69,16 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
 
     private void logShortage() {
         if (low == null) {
-            log.info("there is room on the disk again: this node takes writes");
+            log.info("Enough disk space is free again; this node accepts writes");
         } else {
-            log.warn("{}. While it leads, this node takes no writes until there is room", low);
+            log.warn("{}. As the leader, this node refuses writes until disk space is freed", low);
         }
     }
 
     @Override
     public boolean awaitDiskSpace(String what, boolean first) {
         if (first) {
-            log.warn("{}. This node waits for that to change; nothing that was acknowledged is lost", what);
+            log.warn("{}. This node waits until that is fixed; no acknowledged write is lost", what);
             synchronized (this) {
                 waitingWorkers++;
                 failedWrite = what;
@@ -100,7 +100,7 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
 
     @Override
     public void diskSpaceFound() {
-        log.info("nothing is in the way any more: this node goes on");
+        log.info("Disk problem cleared; resuming");
         synchronized (this) {
             if (--waitingWorkers == 0) {
                 failedWrite = null;

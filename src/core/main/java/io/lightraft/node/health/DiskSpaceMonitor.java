@@ -76,8 +76,8 @@ public final class DiskSpaceMonitor implements AutoCloseable {
             } catch (NoSuchFileException e) {
                 // Writes acknowledged from now on would be lost when the process ends.
                 lost.accept(new IllegalStateException(
-                        directory
-                                + " was deleted while this node ran. Start it again: it gets its data from the others, if there are any",
+                        directory + " was deleted while this node was running. Restart the node: it gets its"
+                                + " data from the other nodes, if there are any",
                         e));
                 return;
             } catch (IOException e) {
@@ -89,15 +89,15 @@ public final class DiskSpaceMonitor implements AutoCloseable {
             return;
         }
         low = free < minFreeBytes;
-        String shortage = "disk full: less than the " + minFreeBytes / MIB
-                + " MiB of minFreeBytes are free on the disk of " + fullest;
+        String shortage =
+                "disk full: less than " + minFreeBytes / MIB + " MiB (minFreeBytes) are free on the disk of " + fullest;
         lowOnDisk.accept(low ? shortage : null);
     }
 
     private void warnOnce(IOException e) {
         if (!warned) {
             warned = true;
-            log.warn("can't find out how much of the disk is free: {}", e.toString());
+            log.warn("Can't determine the free disk space: {}", e.toString());
         }
     }
 }

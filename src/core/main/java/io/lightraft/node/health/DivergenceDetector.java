@@ -281,11 +281,11 @@ public final class DivergenceDetector {
             }
             return;
         }
-        String what = subject.content() ? "the content" : "what the writes did";
+        String what = subject.content() ? "the content" : "the hash of write results";
         String majority = comparison.majority(report -> report.engine().equals(own.engine()));
         if (majority != null && !majority.equals(own.hash())) {
-            quarantine.enter(what + " differs from what a majority of the nodes has, as of index " + subject.index()
-                    + " (here " + own.hash() + ", there " + majority + ").");
+            quarantine.enter(what + " differs from that of a majority of the nodes, as of index " + subject.index()
+                    + " (this node " + own.hash() + ", majority " + majority + ").");
         } else if (majority != null || last || comparison.isComplete()) {
             List<String> others = comparison.reports.entrySet().stream()
                     .filter(entry -> !entry.getValue().hash().equals(own.hash()))
@@ -294,10 +294,11 @@ public final class DivergenceDetector {
             alarm = subject;
             quarantine.alarm(what + " differs between the nodes as of index " + subject.index() + ": "
                     + String.join(", ", others) + (others.size() == 1 ? " has" : " have")
-                    + " another hash than this node"
+                    + " a different hash from this node"
                     + (majority != null
-                            ? ", which agrees with the majority. What differs gets a copy of the leader's state."
-                            : ". There is no majority to tell who is right; run " + howTo.verify() + "."));
+                            ? ", which agrees with the majority. A node that differs is rebuilt from"
+                                    + " the leader's data."
+                            : ". There is no majority to decide which is correct; run " + howTo.verify() + "."));
         }
     }
 

@@ -44,8 +44,8 @@ public final class MathFingerprints {
                 others.isEmpty()
                         ? null
                         : NodeId.namesOfRaftIds(others.keySet()) + (others.size() == 1 ? " computes" : " compute")
-                                + " sin(), exp() and their like with other last digits than this node: the processor or the C"
-                                + " library differs. Rows that store such results may differ between nodes until "
-                                + howTo.verify() + ".");
+                                + " sin(), exp() and similar functions with different rounding from this node:"
+                                + " the processor or the C library differs. Rows that store such results may"
+                                + " differ between nodes until you run " + howTo.verify() + ".");
     }
 }

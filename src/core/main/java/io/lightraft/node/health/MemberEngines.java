@@ -45,13 +45,14 @@ final class MemberEngines {
                 others.isEmpty()
                         ? null
                         : "the nodes run different releases of SQLite: this node has " + own + ", "
-                                + String.join(", ", others) + ". They may store different results for the same write."
-                                + " Give all nodes the same version of sqlite-jdbc; their contents are then compared.");
+                                + String.join(", ", others)
+                                + ". They may store different results for the same write. Use the same version"
+                                + " of sqlite-jdbc on all nodes; their contents are then compared.");
     }
 
     private String release(long id) {
         Matcher release = RELEASE.matcher(engines.getOrDefault(id, ""));
-        return release.lookingAt() ? release.group() : "an unknown one";
+        return release.lookingAt() ? release.group() : "an unknown release";
     }
 
     /** Lists the members' distinct engines. Returns null while a connected member has not reported its own. */

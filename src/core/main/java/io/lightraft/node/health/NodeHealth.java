@@ -200,7 +200,7 @@ public final class NodeHealth {
             return shortage;
         }
         if (stalled) {
-            return "the disk has not answered for " + silentTicks * config.tickMillis() + " ms";
+            return "the disk has not responded for " + silentTicks * config.tickMillis() + " ms";
         }
         return blocker == null ? null : blocker.description();
     }

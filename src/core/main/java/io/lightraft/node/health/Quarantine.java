@@ -88,7 +88,7 @@ public final class Quarantine {
             if (what != null) {
                 log.warn("{}", what);
             } else {
-                log.info("the nodes compared are equal again");
+                log.info("The compared nodes have equal data again");
             }
         }
     }

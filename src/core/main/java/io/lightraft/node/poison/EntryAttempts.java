@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class EntryAttempts {
 
     private static final int MAX_ATTEMPTS = 2;
-    private static final String ENDED = "this node's process ended each time it was applied";
+    private static final String ENDED = "this node's process crashed each time it applied the entry";
 
     private final AttemptStore store;
     private Attempt last;

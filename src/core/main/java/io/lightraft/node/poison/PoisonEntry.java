@@ -183,7 +183,7 @@ public final class PoisonEntry {
                 applyAgain(0);
             }
         } else if (isGivenUp() && membersNotGivenUp().isEmpty()) {
-            log.warn("all members have given up the entry at index {}: it is applied as a write that failed", index());
+            log.warn("All members have given up the entry at index {}: it is recorded as a failed write", index());
             lastFailed = index();
             missingThen = missing;
             applyAgain(lastFailed);
@@ -244,7 +244,7 @@ public final class PoisonEntry {
             done.completeExceptionally(new ReplicaException.Rejected(objection + " Nothing was done."));
             return;
         }
-        log.warn("an operator gives up the entry at index {}; missing: {}", index, names(absent));
+        log.warn("An operator skips the entry at index {}; nodes declared missing: {}", index, names(absent));
         order(absent, done);
     }
 
@@ -262,8 +262,8 @@ public final class PoisonEntry {
     private @Nullable String objection(long index, Collection<Long> absent) {
         if (index != index()) {
             return stuckEntry == null
-                    ? "this node does not stand still at an entry, nor is it applying that one."
-                    : "this node stands at the entry at index " + index() + ", not " + index + ".";
+                    ? "this node is neither stuck at an entry nor applying the given one."
+                    : "this node is stuck at the entry at index " + index() + ", not " + index + ".";
         }
         Set<Long> unnamed = reports.unheardOf(raft.otherMembers());
         unnamed.removeAll(absent);
@@ -271,15 +271,15 @@ public final class PoisonEntry {
                 .filter(id -> id == raft.id() || reports.isPresent(id))
                 .toList();
         if (!present.isEmpty()) {
-            return names(present) + " is there, and not missing.";
+            return names(present) + " is reachable, so it can't be declared missing.";
         } else if (reports.hasAnyApplied()) {
-            return "another node has applied the entry, and this one gets a copy of its state.";
+            return "another node has applied the entry, and this node will get a copy of its data.";
         }
         return unnamed.isEmpty()
                 ? null
                 : names(unnamed)
-                        + " did not say what became of the entry. Start what can be started, or name it as missing,"
-                        + " too: what it alone has acknowledged is lost then.";
+                        + " did not report whether it applied the entry. Start it, or name it as missing too:"
+                        + " writes that only it has acknowledged are then lost.";
     }
 
     /** Fails the operators' waiting requests, because the node stops. */
@@ -395,6 +395,6 @@ public final class PoisonEntry {
     }
 
     private static String names(Collection<Long> ids) {
-        return ids.isEmpty() ? "nobody else" : NodeId.namesOfRaftIds(ids);
+        return ids.isEmpty() ? "none" : NodeId.namesOfRaftIds(ids);
     }
 }

@@ -200,7 +200,7 @@ public final class RunawayEntry {
                 .filter(id -> !contacts.isConnected(id) && !missing.contains(id))
                 .toList();
         if (!present.isEmpty()) {
-            return NodeId.namesOfRaftIds(present) + " is reachable, and not missing.";
+            return NodeId.namesOfRaftIds(present) + " is reachable, so it can't be declared missing.";
         } else if (reports.hasAnyApplied()) {
             return "another node has applied the entry already.";
         }

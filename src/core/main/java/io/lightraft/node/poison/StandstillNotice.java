@@ -39,13 +39,13 @@ final class StandstillNotice {
      * @param unheard those of them from which there is no report
      */
     void show(StuckEntry now, long donor, Set<Long> awaited, Set<Long> unheard) {
-        text = "the entry at index " + now.index() + " can't be applied here: " + now.reason() + ". "
+        text = "the entry at index " + now.index() + " can't be applied on this node: " + now.reason() + ". "
                 + prospect(now, donor, awaited, unheard);
         health.setStuckReason(text);
         if (now.index() != loggedIndex) {
             log.error(
-                    "this node stands still: the entry at index {} can't be applied here: {}. It asks the other members, and"
-                            + " GET /actuator/raft tells what it waits for",
+                    "this node is stuck: the entry at index {} can't be applied: {}. It is asking"
+                            + " the other members; GET /actuator/raft shows what it waits for",
                     now.index(),
                     now.reason());
         }
@@ -56,29 +56,30 @@ final class StandstillNotice {
         text = null;
         health.setStuckReason(null);
         if (loggedIndex != 0) {
-            log.warn("this node has got past the entry at index {} and goes on", loggedIndex);
+            log.warn("this node has got past the entry at index {}; resuming", loggedIndex);
         }
         loggedIndex = 0;
     }
 
     private String prospect(StuckEntry now, long donor, Set<Long> awaited, Set<Long> unheard) {
         if (now.remedy() == Remedy.TRIES_AGAIN) {
-            return "It is tried once more.";
+            return "It will be retried once.";
         } else if (donor != 0) {
-            return "This node waits for a copy of the state of node " + NodeId.ofRaftId(donor) + ".";
+            return "This node waits for a copy of the data of node " + NodeId.ofRaftId(donor) + ".";
         } else if (now.remedy() == Remedy.IN_DOUBT) {
-            return "It may have been applied before this machine lost its power or its disk. If no node has it, let all go on"
-                    + " without it: " + health.howTo().skip() + " {\"index\":" + now.index() + "}.";
+            return "It may have been applied before this machine lost power or its disk. If no node has"
+                    + " applied it, skip it on all nodes: " + health.howTo().skip() + " {\"index\":" + now.index()
+                    + "}.";
         } else if (awaited.isEmpty()) {
-            return "No node can apply it: it counts as a write that failed.";
+            return "No node can apply it: it is recorded as a failed write.";
         } else if (unheard.isEmpty()) {
-            return "It is left out once " + NodeId.namesOfRaftIds(awaited)
-                    + " can say the same; see what is in the way there.";
+            return "It will be skipped once it has also failed on " + NodeId.namesOfRaftIds(awaited)
+                    + "; check the status there.";
         }
-        return "It is left out once all members say that they can't apply it either; there is no word of "
-                + NodeId.namesOfRaftIds(unheard)
-                + " yet. If that is lost for good: " + health.howTo().skip() + " {\"index\":" + now.index()
-                + ",\"missing\":"
+        return "It will be skipped once it has failed on all members; there is no report from "
+                + NodeId.namesOfRaftIds(unheard) + " yet. If that node is permanently lost: "
+                + health.howTo().skip()
+                + " {\"index\":" + now.index() + ",\"missing\":"
                 + health.howTo().json(unheard.stream().map(NodeId::ofRaftId).toList()) + "}.";
     }
 }

@@ -220,8 +220,8 @@ public final class LinearizableReads {
         refuse(
                 untilApplied.iterator(),
                 which,
-                () -> "this node has applied up to " + appliedIndex + " and is still catching up (" + whyNoAnswer.get()
-                        + ")");
+                () -> "this node has applied the log up to index " + appliedIndex + " and is still catching up ("
+                        + whyNoAnswer.get() + ")");
     }
 
     /** Whether no client waits for an answer. Waiters without a deadline are this node's own, and don't count. */

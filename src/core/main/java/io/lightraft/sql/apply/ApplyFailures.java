@@ -43,7 +43,7 @@ final class ApplyFailures {
         Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
         if (cause instanceof SQLException sql && isOfDisk(sql)) {
             return new NodeFault(
-                    "SQLite failed on this node at index " + index + ", an entry that it was applying to " + file + ": "
+                    "SQLite failed on this node at index " + index + " while applying the log to " + file + ": "
                             + SqlErrors.message(sql) + ". " + advice(sql),
                     failure);
         }
@@ -62,10 +62,11 @@ final class ApplyFailures {
      */
     private static String advice(SQLException e) {
         return SqlErrors.isDamagedFile(e)
-                ? "The file is damaged, which only a disk or another program does: look at the disk, then start this node"
-                        + " again. If it ends at this index again, it asks the others for their data, and says so."
-                : "Look at the disk, and whether this node may write to the file, then start it again. If every node ends"
-                        + " at this index, docs/recovery.md tells what happens next.";
+                ? "The file is damaged, by the disk or by another program. Check the disk, then"
+                        + " restart this node. If it fails at this index again, it requests a copy of the data"
+                        + " from the other nodes."
+                : "Check the disk and the file's permissions, then restart this node. If every node"
+                        + " fails at this index, see docs/recovery.md.";
     }
 
     private static String reason(Throwable cause) {
@@ -74,8 +75,8 @@ final class ApplyFailures {
         if (cause instanceof OutOfMemoryError
                 || message.contains(OutOfMemoryError.class.getSimpleName())
                 || isSql && isOutOfMemory((SQLException) cause)) {
-            return "it needs more memory than this node has (" + message + "); a larger heap may help, -Xmx, which is "
-                    + Runtime.getRuntime().maxMemory() / MIB + " MiB now";
+            return "it needs more memory than this node has (" + message + "); try a larger heap (-Xmx is "
+                    + Runtime.getRuntime().maxMemory() / MIB + " MiB now)";
         }
         return message;
     }

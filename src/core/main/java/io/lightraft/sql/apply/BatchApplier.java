@@ -336,8 +336,8 @@ final class BatchApplier {
         database.readSchemaAnew(); // a rolled back ANALYZE leaves its statistics in the connection
         String entries = " entries from index " + (database.state().index() + 1);
         return (locked
-                        ? "another program holds a lock on the database: it keeps" + entries + " from "
-                        : "disk full: no room to apply" + entries + " to ")
+                        ? "another program holds a lock on the database: can't apply" + entries + " to "
+                        : "disk full: can't apply" + entries + " to ")
                 + database.file();
     }
 }

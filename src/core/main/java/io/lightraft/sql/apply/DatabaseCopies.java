@@ -63,8 +63,8 @@ public final class DatabaseCopies {
      */
     public static void checkDiskSpace(long bytes, Path directory) throws IOException {
         if (!Disks.hasSpace(directory, bytes, MIN_FREE_DISK_BYTES)) {
-            throw new IOException(
-                    "a copy of " + (bytes >> 20) + " MiB has no room in " + directory + ": make room there");
+            throw new IOException("not enough disk space in " + directory + " for a copy of " + (bytes >> 20)
+                    + " MiB: free some space there");
         }
     }
 

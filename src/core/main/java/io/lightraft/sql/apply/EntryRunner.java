@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryRunner {
 
     private static final StatementResult PARTS_MISSING = new StatementResult.Failed(
-            SqlErrors.NOT_DONE, "nothing more of the write came for an hour, and it was dropped. Send it again.");
+            SqlErrors.NOT_DONE, "the write expired: its remaining parts did not arrive within an hour. Send it again.");
 
     private static final int KNOWS_REFUSED_STATEMENTS = 4;
     private static final int MAX_SHORT_TRANSACTION = 1_000;
@@ -94,15 +94,14 @@ final class EntryRunner {
         try {
             if (header.formatVersion() != EntryHeader.FORMAT_VERSION) {
                 throw new IllegalArgumentException("entry format version " + header.formatVersion()
-                        + " is not known to this release (it knows " + EntryHeader.FORMAT_VERSION
+                        + " is not supported by this release (it supports " + EntryHeader.FORMAT_VERSION
                         + "); start a newer release");
             }
             Command command = CommandCodec.decode(entry.command());
             if (command instanceof Command.RaiseRules raise && raise.version() > Rules.NEWEST.version()) {
-                throw new IllegalArgumentException(
-                        "from here on the cluster goes by rules of version " + raise.version()
-                                + ", which this release does not know (it knows " + Rules.NEWEST.version()
-                                + "); start a newer release");
+                throw new IllegalArgumentException("the cluster now uses rules of version " + raise.version()
+                        + ", which this release does not support (it supports up to "
+                        + Rules.NEWEST.version() + "); start a newer release");
             }
             return new DecodedEntry(entry, withStatements(command), null);
         } catch (IllegalArgumentException e) {
@@ -243,7 +242,7 @@ final class EntryRunner {
             CommandParts.giveUp(writer, whole);
             return CommandOutcome.of(List.of(PARTS_MISSING), from);
         } else {
-            throw new IllegalStateException("nothing runs " + command.getClass());
+            throw new IllegalStateException("unsupported command type: " + command.getClass());
         }
         return CommandOutcome.of(List.of(), from);
     }
@@ -252,7 +251,8 @@ final class EntryRunner {
     AppliedState after(AppliedState before, DecodedEntry work, @Nullable CommandOutcome outcome) {
         CommittedEntry entry = work.entry();
         if (entry.index() != before.index() + 1) {
-            throw new NodeFault("the entry at index " + entry.index() + " does not follow on index " + before.index());
+            throw new NodeFault(
+                    "gap in the log: the entry at index " + entry.index() + " does not follow index " + before.index());
         }
         EntryHeader header = entry.header();
         CommandOutcome after = outcome != null ? outcome : CommandOutcome.of(List.of(), before);

@@ -40,7 +40,8 @@ public final class LoadedDatabase {
 
     /** The answer to a load that would replace tables without having been told to. */
     public static final String NOT_EMPTY =
-            "the database has tables. Nothing was changed; load it with ?replace (or --replace) to give them up.";
+            "the database has tables. Nothing was changed; to overwrite them, load it with ?replace"
+                    + " (or --replace).";
 
     private static final Logger log = LoggerFactory.getLogger(LoadedDatabase.class);
 
@@ -50,7 +51,7 @@ public final class LoadedDatabase {
 
     private static final StatementResult.Failed REFUSED = new StatementResult.Failed(SqlErrors.REFUSED, NOT_EMPTY);
     private static final StatementResult.Failed DAMAGED = new StatementResult.Failed(
-            SqlErrors.NOT_DONE, "the file was damaged on its way. Nothing was changed; load it again.");
+            SqlErrors.NOT_DONE, "the file was damaged in transit. Nothing was changed; load it again.");
 
     private static final String OWN_TABLES = "SELECT name, sql FROM present.sqlite_schema WHERE type = 'table'"
             + " AND name LIKE '\\_lightraft\\_%' ESCAPE '\\' ORDER BY rowid";

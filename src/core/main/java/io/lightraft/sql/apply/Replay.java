@@ -19,7 +19,7 @@ public final class Replay {
 
     public static final StatementResult.Failed CONFLICT = new StatementResult.Failed(
             SqlErrors.BUSY_SNAPSHOT,
-            "the transaction was rolled back: the database changed before it was committed. Begin it again.");
+            "the transaction was rolled back: the database changed before it was committed. Retry it from BEGIN.");
 
     private Replay() {}
 

@@ -98,7 +98,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
         }
         long index = database.state().index();
         if (snapshots.size() == MAX_SNAPSHOTS) {
-            log.warn("the content as of index {} is not hashed here: earlier ones are still under way", index);
+            log.warn("Skipped the content hash at index {}: earlier hashes are still being computed", index);
             return;
         }
         SQLiteConnection snapshot = SqliteConnections.openReader(database.file(), database.limits());
@@ -130,10 +130,10 @@ public final class SqliteHashes implements StateHashes, FileUser {
     private void hash(SQLiteConnection snapshot, long index) {
         try {
             String hash = ContentHash.of(snapshot);
-            log.info("content as of index {}: {}", index, hash);
+            log.info("Content hash at index {}: {}", index, hash);
             listeners.forEach(listener -> listener.accept(index, hash));
         } catch (SQLException e) {
-            log.warn("the content as of index {} can't be hashed: {}", index, SqlErrors.message(e));
+            log.warn("Can't compute the content hash at index {}: {}", index, SqlErrors.message(e));
         } finally {
             discard(snapshot);
         }

@@ -135,8 +135,8 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     public static void skip(Path file, ClusterLimits seed, long index) {
         try (SqliteStateMachine machine = open(file, seed)) {
             if (index <= machine.database.state().index()) {
-                throw new NodeFault("entry " + index + " has been applied to " + file + ", which stands at index "
-                        + machine.database.state().index() + "; it can't be skipped any more");
+                throw new NodeFault("entry " + index + " can't be skipped: it has already been applied to " + file
+                        + ", which is at index " + machine.database.state().index());
             }
             machine.database.writer().execute("INSERT OR IGNORE INTO _lightraft_skips VALUES(?)", index);
         } catch (SQLException e) {
@@ -165,7 +165,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
             hashes.applied(List.of(database.state()));
         } catch (SQLException e) {
             throw new NodeFault(
-                    "can't write the beginning of the cluster to " + file() + ": " + SqlErrors.message(e), e);
+                    "can't write the cluster's initial state to " + file() + ": " + SqlErrors.message(e), e);
         } finally {
             gate.leave();
         }
@@ -197,7 +197,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         try {
             return MathFingerprint.ofThisMachine();
         } catch (SQLException e) {
-            throw new NodeFault("SQLite can't compute on this machine: " + SqlErrors.message(e), e);
+            throw new NodeFault("can't test SQLite's math functions on this machine: " + SqlErrors.message(e), e);
         }
     }
 
@@ -334,7 +334,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
             database.replaceWith(copy);
             return applied();
         } catch (SQLException e) {
-            throw new NodeFault("the snapshot can't take the place of " + file() + ": " + SqlErrors.message(e), e);
+            throw new NodeFault("can't replace " + file() + " with the snapshot: " + SqlErrors.message(e), e);
         }
     }
 
@@ -351,7 +351,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
             if (e.getCause() instanceof SQLException sql && SqlErrors.isDiskFull(sql)) {
                 return false; // the data stays in the write-ahead log, so the Raft log must keep its entries
             }
-            throw new NodeFault("bringing " + file() + " to the disk failed", e);
+            throw new NodeFault("can't sync " + file() + " to disk", e);
         }
     }
 
@@ -370,8 +370,8 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
             failure.addSuppressed(e);
             return failure instanceof FailedEntryException failed
                     ? new NodeFault(
-                            file() + " can't be opened again after the entry at index " + failed.index()
-                                    + " failed there: " + NodeFault.reason(e) + ". Start this node again.",
+                            "can't reopen " + file() + " after the entry at index " + failed.index() + " failed: "
+                                    + NodeFault.reason(e) + ". Restart this node.",
                             failure)
                     : failure;
         }

@@ -146,7 +146,7 @@ public final class CommandCodec {
             out.writeByte(RAISE_RULES);
             ValueCodec.writeVarint(out, raise.version());
         } else {
-            throw new IllegalStateException("no format for " + command.getClass());
+            throw new IllegalStateException("can't encode a command of " + command.getClass());
         }
     }
 
@@ -229,14 +229,14 @@ public final class CommandCodec {
             int version = in.readByte();
             if (version < 1 || version > Rules.NEWEST.version()) {
                 throw new IllegalArgumentException(
-                        "command format version " + version + " is not known to this release (it knows "
+                        "command format version " + version + " is not supported by this release (it supports up to "
                                 + Rules.NEWEST.version() + "); start a newer release");
             }
             byte kind = version == 1 ? WRITE : in.readByte();
             Command command = read(in, kind, source);
             boolean whole = !(command instanceof Command.Transaction || command instanceof Command.Load);
             if (whole && in.read() >= 0) {
-                throw new IllegalArgumentException("there are bytes too many behind a command");
+                throw new IllegalArgumentException("invalid command: unexpected bytes after its end");
             }
             return command;
         });

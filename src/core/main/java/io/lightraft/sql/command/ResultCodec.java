@@ -45,8 +45,9 @@ public final class ResultCodec {
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
             int version = in.readByte();
             if (version != FORMAT_VERSION) {
-                throw new IllegalArgumentException("results of format version " + version + " are not known to this"
-                        + " release (it knows " + FORMAT_VERSION + "); start a newer release");
+                throw new IllegalArgumentException("result format version " + version
+                        + " is not supported by this release (it supports " + FORMAT_VERSION
+                        + "); start a newer release");
             }
             return ValueCodec.readList(in, () -> readResult(in));
         });
@@ -77,7 +78,7 @@ public final class ResultCodec {
                 }
             }
         } else {
-            throw new IllegalStateException("no format for " + result.getClass());
+            throw new IllegalStateException("can't encode a result of " + result.getClass());
         }
     }
 

@@ -40,7 +40,7 @@ final class ValueCodec {
         try {
             writing.to(new DataOutputStream(bytes));
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("text holds half of a surrogate pair; it can't be stored as UTF-8", e);
+            throw new IllegalArgumentException("text contains an unpaired surrogate, and can't be stored as UTF-8", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -56,7 +56,7 @@ final class ValueCodec {
         try {
             return reading.read();
         } catch (EOFException e) {
-            throw new IllegalArgumentException("a command ends too early", e);
+            throw new IllegalArgumentException("invalid command: it is truncated", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -87,7 +87,7 @@ final class ValueCodec {
             out.writeByte(BLOB);
             writeBytes(out, blob);
         } else {
-            throw new IllegalArgumentException("a parameter can't be a " + value.getClass());
+            throw new IllegalArgumentException("unsupported parameter type: " + value.getClass());
         }
     }
 
@@ -127,7 +127,7 @@ final class ValueCodec {
         int length = readCount(in);
         byte[] bytes = in.readNBytes(length); // allocates no more than there is
         if (bytes.length < length) {
-            throw new IllegalArgumentException("a command ends too early");
+            throw new IllegalArgumentException("invalid command: it is truncated");
         }
         return bytes;
     }
@@ -154,6 +154,6 @@ final class ValueCodec {
                 return (int) value;
             }
         }
-        throw new IllegalArgumentException("a length in a command is too long");
+        throw new IllegalArgumentException("invalid command: a length field is too large");
     }
 }

@@ -60,7 +60,8 @@ public record ClusterLimits(
     public static void check(String name, long value) {
         long[] range = RANGES.get(name);
         if (range == null) {
-            throw new ReplicaException.Rejected("there is no setting \"" + name + "\". Nothing was changed; there are "
+            throw new ReplicaException.Rejected("unknown setting \"" + name
+                    + "\". Nothing was changed; valid settings are "
                     + String.join(", ", DEFAULT.settingsByName().keySet()) + ".");
         }
         if (value < range[0] || value > range[1]) {

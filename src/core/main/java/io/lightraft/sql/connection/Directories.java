@@ -11,7 +11,7 @@ public final class Directories {
 
     /** The directory that a file is in, or will be. */
     public static Path of(Path file) {
-        return Objects.requireNonNull(file.toAbsolutePath().getParent(), () -> file + " is no file in a directory");
+        return Objects.requireNonNull(file.toAbsolutePath().getParent(), () -> file + " has no parent directory");
     }
 
     /** Returns how many bytes this process can still use on the file's disk, or 0 if that is unknown. */

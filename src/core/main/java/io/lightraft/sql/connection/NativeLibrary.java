@@ -45,8 +45,9 @@ public final class NativeLibrary {
         } catch (Exception e) {
             String places = chosen ? temporary : temporary + " or " + data;
             throw new NodeFault(
-                    "SQLite's native library can't be loaded from " + places + ". Is there no room, or are programs"
-                            + " forbidden there (noexec)? -D" + PLACE + "=DIR names another directory",
+                    "SQLite's native library can't be loaded from " + places
+                            + ". Check that the directory has free space and is not mounted noexec, or choose"
+                            + " another with -D" + PLACE + "=DIR",
                     e);
         }
         keepTemporaryFilesIn(data);

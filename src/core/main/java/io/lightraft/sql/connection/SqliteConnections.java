@@ -209,7 +209,7 @@ public final class SqliteConnections {
             if (!SqlErrors.message(e).contains("unfinalized statements")) {
                 throw e;
             }
-            log.warn("a connection to {} can't be closed, and is left: {}", connection.getUrl(), SqlErrors.message(e));
+            log.warn("Can't close a connection to {}; leaving it open: {}", connection.getUrl(), SqlErrors.message(e));
         }
     }
 

@@ -27,9 +27,9 @@ public final class SqliteVersion {
                 return;
             } else if (part < OLDEST[i]) {
                 throw new NodeFault(
-                        "SQLite " + version + " can lose commits, and this node needs 3.51.3 or newer. Set the"
-                                + " property sqlite-jdbc.version of the build to 3.51.3.0 or newer, or name such a version of"
-                                + " org.xerial:sqlite-jdbc as a dependency");
+                        "SQLite " + version + " can lose commits, and this node needs 3.51.3 or newer. Set the build"
+                                + " property sqlite-jdbc.version to 3.51.3.0 or newer, or add a dependency on"
+                                + " such a version of org.xerial:sqlite-jdbc");
             }
         }
     }

@@ -36,8 +36,8 @@ public record ParsedStatement(Statement statement, SqlText text) {
         List<SqlText> texts = TEXTS.statements(given.sql());
         boolean hasValues = !given.positional().isEmpty() || !given.named().isEmpty();
         if (texts.size() > 1 && hasValues) {
-            throw new ReplicaException.Rejected("there are values for " + texts.size()
-                    + " statements in one string; give each statement with its own values");
+            throw new ReplicaException.Rejected("parameters were given for a string of " + texts.size()
+                    + " statements; send each statement separately, with its own parameters");
         }
         List<ParsedStatement> parsed = new ArrayList<>(texts.size());
         for (SqlText text : texts) {
@@ -88,7 +88,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
             if (Character.isSurrogate(text.charAt(i))) {
                 if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
                     throw new ReplicaException.Rejected(
-                            "text holds half of a surrogate pair; it can't be stored as UTF-8");
+                            "text contains an unpaired surrogate, and can't be stored as UTF-8");
                 }
                 break;
             }

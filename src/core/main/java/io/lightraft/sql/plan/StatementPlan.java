@@ -104,21 +104,22 @@ public final class StatementPlan {
         if (!atomic && plan.leavesTransactionOpen(plan.size())) {
             refused = plan.statements
                     .get(0)
-                    .refused(
-                            "a transaction begins in this request and does not end. Nothing was done; add its COMMIT.");
+                    .refused("the request begins a transaction but does not end it. Nothing was done;"
+                            + " add a COMMIT.");
         } else if (atomic || key != null) {
             if (!atomic && script && strings.size() > 1) {
-                throw new ReplicaException.Rejected("with an idempotency key, a string of several statements has to be"
-                        + " the only one. Nothing was done; send it with ?transaction, or by itself.");
+                throw new ReplicaException.Rejected(
+                        "with an idempotency key, a string of several statements must be the only string in"
+                                + " the request. Nothing was done; send it with ?transaction, or by itself.");
             }
             plan.singleStep = StepKind.ENTRY;
             plan.mode = atomic ? Mode.ATOMIC : script ? Mode.UNTIL_FAILURE : Mode.EACH;
             plan.key = key;
             List<ParsedStatement> checked = checked(plan.statements, now);
             if (key != null && checked.stream().anyMatch(statement -> statement.kind() == Kind.LOCAL_READ)) {
-                throw new ReplicaException.Rejected(
-                        "with an idempotency key, a request can't have EXPLAIN, nor what else"
-                                + " each node answers in its own way. Nothing was done; send that by itself.");
+                throw new ReplicaException.Rejected("with an idempotency key, a request can't contain EXPLAIN or other"
+                        + " statements whose result depends on the node. Nothing was done; send"
+                        + " those separately.");
             }
             refused = firstRefused(checked, atomic);
             if (!atomic && refused != null) {
@@ -161,7 +162,8 @@ public final class StatementPlan {
                         SqlErrors.READONLY, "attempt to write a readonly database: PRAGMA query_only is on");
             } else if (atomic && kind == Kind.CONTROL && !statement.control().isSavepoint()) {
                 return statement.refused(
-                        SqlErrors.ERROR, "cannot start a transaction within a transaction: the request is one already");
+                        SqlErrors.ERROR,
+                        "cannot start a transaction within a transaction: the request already runs as one");
             } else if (!atomic && !statement.fitsEntry() && kind != Kind.SETTING) {
                 return statement.refused(
                         "with an idempotency key, a request has to be one write. Nothing was done; send"

@@ -198,8 +198,9 @@ public final class IdempotencyStore {
         if (!row.getString(1).equals(key.requestHash())) {
             return List.of(new StatementResult.Failed(
                     REUSED,
-                    "the idempotency key \"" + key.text() + "\" came before with another request. Nothing was"
-                            + " done; send this one with a key of its own."));
+                    "the idempotency key \"" + key.text()
+                            + "\" was already used for a different request. Nothing was done; send this"
+                            + " request with a new key."));
         }
         byte[] results = row.getBytes(2);
         return results != null
@@ -235,7 +236,10 @@ public final class IdempotencyStore {
         }
     }
 
-    /** Stores the results of a command with a new key. */
+    /**
+     * Stores the results of a command with a new key. They include the text of failures, whose length decides whether
+     * they fit. So rewording a failure that a write can get in the applier needs a new version of the rules.
+     */
     public void remember(IdempotencyKey key, List<StatementResult> results, boolean atomic, long logClockMillis)
             throws SQLException {
         byte[] encoded = ResultCodec.encode(results, maxResultBytes);

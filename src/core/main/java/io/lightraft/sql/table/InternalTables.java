@@ -79,8 +79,9 @@ public final class InternalTables {
         boolean ours = writer.number("SELECT count(*) FROM sqlite_schema WHERE name = '_lightraft_state'") > 0;
         if (!ours) {
             if (writer.number("SELECT count(*) FROM sqlite_schema") > 0) {
-                throw new IllegalStateException("the file holds a SQLite database that Lightraft did not make; move it"
-                        + " away and load its content through SQL");
+                throw new IllegalStateException(
+                        "the file is a SQLite database that Lightraft did not create; move it out of the"
+                                + " data directory, and import it with the load command");
             }
             writer.begin();
             writer.execute(CREATE_STATE);
@@ -106,8 +107,9 @@ public final class InternalTables {
     public static void checkFormat(JdbcTemplate jdbc) {
         int version = version(jdbc);
         if (version < 1 || version > Rules.NEWEST.version()) {
-            throw new IllegalStateException("the database has format version " + version + ", which is not known to"
-                    + " this release (it knows " + Rules.NEWEST.version() + "); start a newer release");
+            throw new IllegalStateException("the database has format version " + version
+                    + ", which this release does not support (it supports up to " + Rules.NEWEST.version()
+                    + "); start a newer release");
         }
     }
 

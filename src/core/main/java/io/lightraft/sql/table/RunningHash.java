@@ -36,7 +36,7 @@ public final class RunningHash {
             } else if (result instanceof StatementResult.Failed failed) {
                 hash = add(add(hash, 3), failed.code());
             } else {
-                throw new IllegalStateException("no hash of " + result.getClass());
+                throw new IllegalStateException("can't hash a result of " + result.getClass());
             }
         }
         return hash;

@@ -28,9 +28,9 @@ final class CurrentTimeInSchema {
     static @Nullable String complaint(List<Token> tokens) {
         String text = withoutDefaults(tokens);
         return STORES_ROWS.matcher(text).matches() && CALL.matcher(text).find()
-                ? "the current time and the zones 'localtime' and 'utc' can't be used in an index, a CHECK or a generated"
-                        + " column: the row would mean something else tomorrow, or elsewhere; store the time in a column,"
-                        + " by a DEFAULT"
+                ? "the current time and the zones 'localtime' and 'utc' can't be used in an index, a"
+                        + " CHECK or a generated column, because they are not deterministic; store the time in"
+                        + " a column with a DEFAULT instead"
                 : null;
     }
 

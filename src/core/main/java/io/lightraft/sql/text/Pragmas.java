@@ -111,7 +111,7 @@ final class Pragmas {
         }
         if (name.equals("schema_version") && sets) {
             return SqlText.refused(
-                    sql, "PRAGMA schema_version can't be set: SQLite keeps it itself, on each node; leave it out");
+                    sql, "PRAGMA schema_version can't be set: SQLite maintains it on each node; remove the statement");
         }
         if (name.equals("incremental_vacuum")) {
             return SqlText.refused(

@@ -28,8 +28,9 @@ public final class QuerySize {
 
     /** The error message for a statement that reaches {@link #MAX_SIZE}. */
     public static final String TOO_LARGE =
-            "SQLite would need gigabytes to prepare this: its subqueries or views use each other's columns several times,"
-                    + " which multiplies; write WITH name AS MATERIALIZED (...) for one of them, or keep its rows in a table";
+            "the statement is too complex: SQLite would need gigabytes to prepare it, because nested"
+                    + " subqueries or views reuse each other's columns. Use WITH name AS MATERIALIZED (...)"
+                    + " for one of them, or store its rows in a table";
 
     /**
      * A table, view or subquery, as the outer query sees it.

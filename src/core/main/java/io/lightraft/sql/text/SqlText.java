@@ -150,7 +150,7 @@ public record SqlText(
     public static SqlText parse(String given) {
         if (given.indexOf('\0') >= 0) {
             return refused(
-                    given, SqlErrors.ERROR, "SQL text can't hold a NUL character; give the value as a parameter");
+                    given, SqlErrors.ERROR, "SQL text can't contain a NUL character; pass the value as a parameter");
         }
         SqlHead head = SqlHead.of(given);
         String table = head.table();
@@ -166,11 +166,13 @@ public record SqlText(
                     ? of(given, Kind.NOTHING)
                     : refused(
                             given,
-                            "\"" + reserved + "\" is closed: names that begin with " + RESERVED_PREFIX
-                                    + " belong to Lightraft's own tables; take another name");
+                            "\"" + reserved + "\" is reserved: names that begin with " + RESERVED_PREFIX
+                                    + " belong to Lightraft's own tables; use another name");
         }
         if (namesSecrets(given)) {
-            return refused(given, "_lightraft_registry is closed, in texts as well; give the value as a parameter");
+            return refused(
+                    given,
+                    "_lightraft_registry is reserved, even inside string literals; pass the value as a parameter");
         }
         if (!control.isNone()) {
             return new SqlText(given, Kind.CONTROL, head, control, null, false, "", 0, 0, LockingClause.Lock.NONE);
@@ -198,14 +200,15 @@ public record SqlText(
                 head.isSchemaTable() && VirtualTableRow.of(sql) == null
                         ? refused(
                                 sql,
-                                "the schema can't be written to: a mistake in it would make the database unreadable on"
-                                        + " every node; use CREATE, ALTER and DROP")
+                                "the schema can't be written to directly: a mistake would make the"
+                                        + " database unreadable on every node; use CREATE, ALTER and DROP")
                         : write(sql, Kind.WRITE, head, nodeDependent);
             case "DROP", "REINDEX", "ANALYZE" -> of(sql, Kind.WRITE, head);
             case "CREATE", "ALTER" -> {
                 List<Token> tokens = SqlLexer.tokens(sql);
                 String complaint = tokens.stream().anyMatch(token -> token.isName() && CLOSED.contains(lower(token)))
-                        ? "load_extension() and fts3_tokenizer() are not available, nor can a definition name them"
+                        ? "load_extension() and fts3_tokenizer() are not available, in statements or"
+                                + " in schema definitions"
                         : CurrentTimeInSchema.complaint(tokens);
                 yield complaint != null
                         ? refused(sql, complaint)
@@ -216,12 +219,15 @@ public record SqlText(
             case "ATTACH", "DETACH" ->
                 refused(
                         sql,
-                        head.verb() + " is not available: another file would exist on one node only; load its rows with"
-                                + " INSERT statements");
+                        head.verb() + " is not available: the attached file would exist on one node only; copy its"
+                                + " rows with INSERT statements");
             // Scripts contain VACUUM, but nothing relies on it: SQLite reuses free pages anyway.
             case "VACUUM" ->
                 SqlLexer.tokens(sql).stream().anyMatch(token -> token.isWord("INTO"))
-                        ? refused(sql, "VACUUM INTO is not available: the file would be one node's; take a backup")
+                        ? refused(
+                                sql,
+                                "VACUUM INTO is not available: the file would exist on one node only; take a"
+                                        + " backup instead")
                         : of(sql, Kind.NOTHING);
             case "" -> of(sql, new SqlLexer(sql).next() == null ? Kind.NOTHING : Kind.READ);
             default -> of(sql, nodeDependent == null ? Kind.READ : Kind.LOCAL_READ, head);
@@ -231,7 +237,10 @@ public record SqlText(
     /** EXPLAIN only describes, except that EXPLAIN PRAGMA sets what the pragma sets. */
     private static SqlText explain(String sql) {
         return SqlLexer.tokens(sql).stream().limit(4).anyMatch(token -> token.isWord("PRAGMA"))
-                ? refused(sql, SqlErrors.ERROR, "EXPLAIN PRAGMA would set what the pragma sets; it was not run")
+                ? refused(
+                        sql,
+                        SqlErrors.ERROR,
+                        "EXPLAIN PRAGMA is not supported, because SQLite would apply the pragma; it was not run")
                 : of(sql, Kind.LOCAL_READ);
     }
 
@@ -240,8 +249,9 @@ public record SqlText(
                 ? of(sql, kind, head)
                 : refused(
                         sql,
-                        "\"" + lower(nodeDependent) + "\" can't be part of a write: its answer differs"
-                                + " from node to node; read it first and send the value");
+                        "\"" + lower(nodeDependent)
+                                + "\" can't be part of a write: its result differs from node to node; read it"
+                                + " first and send the value");
     }
 
     private static String lower(Token token) {

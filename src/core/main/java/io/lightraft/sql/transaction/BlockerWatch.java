@@ -17,8 +17,9 @@ final class BlockerWatch {
     private static final long MAX_SHARED_MILLIS = 1_000;
 
     private static final WriteBlocker STUCK = new WriteBlocker(
-            "a statement of a transaction can't be interrupted, and holds this node's database until it ends. This node"
-                    + " hands over its leadership; restart it if you don't want to wait",
+            "a statement in a transaction can't be interrupted, and blocks this node's database"
+                    + " until it ends. This node is transferring its leadership; restart it to end the"
+                    + " statement sooner",
             true);
 
     private final WriteGate gate;

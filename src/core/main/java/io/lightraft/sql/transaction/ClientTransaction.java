@@ -216,7 +216,7 @@ public final class ClientTransaction {
             return TransactionReply.of(
                     Status.GONE,
                     lastTerm == TransactionFates.ANY_TERM
-                            ? "the leader does not know it any more"
+                            ? "the leader no longer knows the transaction"
                             : "the leader changed");
         } else if (fate instanceof CommitFate.Undecided || fate instanceof CommitFate.Forgotten) {
             return null;
@@ -313,8 +313,9 @@ public final class ClientTransaction {
                 name = UUID.randomUUID(); // the request that was sent may still begin there under the old name
                 host = null;
                 if (remaining(end) == 0) {
-                    throw new ReplicaException.NoLeader("no leader was found before the deadline. Nothing was done;"
-                            + " try again, or at another node.");
+                    throw new ReplicaException.NoLeader(
+                            "no leader was found before the deadline. Nothing was done; retry, or use"
+                                    + " another node.");
                 }
             }
             environment.time().pause(RETRY_NANOS);

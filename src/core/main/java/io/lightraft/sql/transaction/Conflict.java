@@ -15,7 +15,8 @@ record Conflict(String cause, String statement) {
 
     static final Conflict SCHEMA =
             new Conflict("the schema, its statistics or the cluster's settings have changed", "");
-    static final Conflict TOO_MUCH_READ = new Conflict("it has read too much to be checked again", "");
+    static final Conflict TOO_MUCH_READ =
+            new Conflict("the transaction has read too much to be checked for conflicts", "");
     static final Conflict WHEN_APPLIED = new Conflict("the database changed before it was committed", "");
 
     private static final int MAX_SHOWN_CHARS = 300;
@@ -25,7 +26,7 @@ record Conflict(String cause, String statement) {
     }
 
     static Conflict ofWork(String sql) {
-        return new Conflict("it took too long to check this statement again", sql);
+        return new Conflict("checking this statement for conflicts took too long", sql);
     }
 
     static Conflict ofRowid(String table) {
@@ -39,8 +40,8 @@ record Conflict(String cause, String statement) {
     StatementResult.Failed ofSnapshot() {
         return new StatementResult.Failed(
                 SqlErrors.BUSY_SNAPSHOT,
-                "database is locked: another write came since this transaction began to read, and " + describe()
-                        + ". ROLLBACK and begin it again.");
+                "database is locked: another write was committed after this transaction began to read, and "
+                        + describe() + ". ROLLBACK and retry the transaction.");
     }
 
     /** The failure of a concurrent transaction, which is over. */

@@ -143,7 +143,7 @@ final class GroupCommit {
             log.error("A group of transactions could not be committed", e);
             Exception failure = appended
                     ? new ReplicaException.OutcomeUnknown("the leader failed (" + e + ")")
-                    : new TransactionEndedException("the leader failed (" + e + "), and its log says more");
+                    : new TransactionEndedException("the leader failed (" + e + "); see its log");
             all.forEach(member -> member.outcome.completeExceptionally(failure));
             candidates.clear();
             appended = false;

@@ -208,7 +208,7 @@ final class LiveTransaction {
     void checkSize() throws TransactionEndedException {
         if (transcript().loggedBytes() > maxLoggedBytes) {
             throw new TransactionEndedException(
-                    "its statements take more than " + maxLoggedBytes + " bytes (transactionBytes)");
+                    "its statements exceed " + maxLoggedBytes + " bytes (transactionBytes)");
         }
     }
 

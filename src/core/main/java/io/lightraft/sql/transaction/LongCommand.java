@@ -92,12 +92,13 @@ public final class LongCommand {
         try {
             deadline.await(
                     part,
-                    () -> new ReplicaException.Busy("the deadline passed while a long write was on its way. Nothing was"
-                            + " done; try again, with a longer timeout."),
+                    () -> new ReplicaException.Busy(
+                            "timed out while sending a large write. Nothing was done; retry with a"
+                                    + " longer timeout."),
                     () -> new ReplicaException.Stopped("this node is shutting down. Nothing was done."));
         } catch (ReplicaException.OutcomeUnknown e) {
             throw new ReplicaException.Busy(
-                    "a part of a long write may not have arrived. Nothing was done; try again.");
+                    "part of a large write may not have reached the leader. Nothing was done; try again.");
         }
     }
 

@@ -117,8 +117,8 @@ final class RequestRunner {
             return end("SQLite failed on the leader: " + SqlErrors.message(e), results);
         } catch (RuntimeException | Error e) {
             // Without an answer the request would be sent again, and its statements would run twice.
-            log.error("A transaction ends, as this node failed at one of its statements", e);
-            return end("the leader failed at a statement (" + e + "), and its log says more", results);
+            log.error("Rolled back a transaction, because one of its statements caused an internal error", e);
+            return end("the leader failed while running a statement (" + e + "); see its log", results);
         }
     }
 
@@ -141,7 +141,7 @@ final class RequestRunner {
             if (key != null && statements.results.size() == 1 && live.lock() != null) {
                 List<StatementResult> known = live.known(key);
                 if (known != null) {
-                    live.close("it was done before");
+                    live.close("a request with the same idempotency key was already applied");
                     return reply(Status.COMMITTED, "", known);
                 }
             }
@@ -335,8 +335,8 @@ final class RequestRunner {
             if (!live.transcript().isRepeatable()) {
                 return reply(
                         Status.NOT_DONE,
-                        "the transaction can't become concurrent: it has changed the schema, or done too much to be"
-                                + " repeated. It keeps the write lock.",
+                        "the transaction can't become concurrent: it has changed the schema, or is"
+                                + " too large to replay. It keeps the write lock.",
                         List.of());
             }
             live.park(0);

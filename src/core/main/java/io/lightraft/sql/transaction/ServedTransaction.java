@@ -99,13 +99,13 @@ final class ServedTransaction {
         }
         if (request.sequence() != sequence) {
             // A duplicate that the network delayed must not run after its successors. Nobody waits for its reply.
-            return TransactionReply.of(Status.GONE, "its requests came out of order");
+            return TransactionReply.of(Status.GONE, "its requests arrived out of order");
         }
         TransactionReply reply = lastReply.get();
         if (reply != null) {
             return reply;
         }
-        live.close("an answer was lost, and the leader was short of memory to keep it");
+        live.close("a response was lost, and the leader did not have enough memory to keep a copy");
         return reply(Status.GONE, String.valueOf(live.endReason()));
     }
 
@@ -155,7 +155,7 @@ final class ServedTransaction {
                 return reply(Status.UNKNOWN, AT_WORK);
             }
             member.outcome()
-                    .completeExceptionally(new TransactionEndedException("others were writing until the deadline"));
+                    .completeExceptionally(new TransactionEndedException("it timed out waiting for other writers"));
             return answer.join();
         } catch (ExecutionException e) {
             throw new IllegalStateException("a COMMIT has no answer", e.getCause());
@@ -344,7 +344,7 @@ final class ServedTransaction {
         if (lock != null && !committing && (awaited.getAsBoolean() || lock.isOver()) && lock == live.lock()) {
             return lock.isOver()
                     ? "the leader changed"
-                    : "another entry of the log had to be applied, as a change of the members";
+                    : "another log entry, such as a membership change, had to be applied first";
         }
         if (live.isParked() && !committing && !leader.replicator().leadership().leadsIn(live.term())) {
             return "the leader changed";
@@ -354,7 +354,7 @@ final class ServedTransaction {
             tookTooLong |= works && idleMillis > request.work().toMillis();
             return tookTooLong
                     ? "execute timeout: nothing was done, as it took longer than "
-                            + request.work().toMillis() + " ms (workMs, or the client's own limit)"
+                            + request.work().toMillis() + " ms (workMs, or the client's timeout)"
                     : null;
         }
         if (idleMillis > limits.idleMillis()) {

@@ -276,7 +276,7 @@ final class SharedWriter implements AutoCloseable {
                 task.run();
             }
         } catch (RuntimeException | Error e) { // the other transactions still need this thread
-            log.error("The writer of concurrent transactions failed at a task", e);
+            log.error("A task failed on the writer of concurrent transactions", e);
         }
     }
 

@@ -137,7 +137,7 @@ public final class TransactionClient implements TransactionEnvironment {
                     throw new IOException("node " + host + " did not answer", e);
                 }
             } catch (ExecutionException e) {
-                throw new IOException("node " + host + " could not be asked", Objects.requireNonNull(e.getCause()));
+                throw new IOException("the request to node " + host + " failed", Objects.requireNonNull(e.getCause()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new ReplicaException.Stopped("this node is shutting down.");
@@ -211,7 +211,7 @@ public final class TransactionClient implements TransactionEnvironment {
                 || fates.remembersSince(key, fates.clockMillis() - TimeUnit.MINUTES.toMillis(SETTLED_MINUTES));
         return remembered
                 ? TransactionReply.ofCommit(key, results)
-                : TransactionReply.of(Status.UNKNOWN, "too much was committed since");
+                : TransactionReply.of(Status.UNKNOWN, "its record expired after too many later commits");
     }
 
     /** Proposes a command and returns its results, or null if it may not have been applied. */

@@ -70,7 +70,7 @@ final class TransactionCodec {
                     request.work,
                     Objects.requireNonNullElse(request.options, TransactionRequest.Options.NONE));
         } catch (RuntimeException e) {
-            throw new IOException("not a request of a transaction, as this release has them: " + e.getMessage(), e);
+            throw new IOException("invalid transaction request, possibly from another release: " + e.getMessage(), e);
         }
     }
 
@@ -92,7 +92,7 @@ final class TransactionCodec {
                     reply.term,
                     Objects.requireNonNullElse(reply.index, 0L));
         } catch (RuntimeException e) {
-            throw new IOException("not a reply about a transaction, as this release has them: " + e.getMessage(), e);
+            throw new IOException("invalid transaction response, possibly from another release: " + e.getMessage(), e);
         }
     }
 }

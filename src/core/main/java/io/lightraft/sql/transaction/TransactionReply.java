@@ -59,10 +59,10 @@ public record TransactionReply(Status status, String message, List<StatementResu
      */
     static TransactionReply ofCommit(IdempotencyKey key, @Nullable List<StatementResult> results) {
         if (results == null) {
-            return of(Status.GONE, "an operator has had it skipped");
+            return of(Status.GONE, "an operator skipped its log entry");
         }
         if (results.isEmpty() && key.isOfTransaction()) { // a real COMMIT has its last statement's result
-            return of(Status.GONE, "another request has asked for its fate before it was committed");
+            return of(Status.GONE, "a retry checked its outcome before the COMMIT arrived");
         }
         if (results.size() != 1 || !(results.get(0) instanceof StatementResult.Failed failed)) {
             return new TransactionReply(Status.COMMITTED, "", results, 0);

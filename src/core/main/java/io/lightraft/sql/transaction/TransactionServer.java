@@ -173,7 +173,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         }
         ServedTransaction served = find(request.transaction());
         if (served == null && request.sequence() != 1) {
-            return TransactionReply.of(Status.NOT_KNOWN, "the leader does not know it any more");
+            return TransactionReply.of(Status.NOT_KNOWN, "the leader no longer knows the transaction");
         }
         if (served == null && !replicator.leadership().isLeader()) {
             return TransactionReply.of(Status.NOT_LEADER, "");
@@ -286,10 +286,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             throw new ReplicaException.Busy(closedFor);
         }
         if (machine.rules().inForce().getAsInt() < CommandCodec.TRANSACTION_FORMAT) {
-            throw new ReplicaException.Busy("some node of the cluster runs an older release; upgrade all of them");
+            throw new ReplicaException.Busy("a node of the cluster runs an older release; upgrade all nodes");
         }
         if (openCount.get() >= MAX_OPEN) {
-            throw new ReplicaException.Busy(MAX_OPEN + " transactions are open in the cluster already");
+            throw new ReplicaException.Busy("the cluster has reached its limit of " + MAX_OPEN + " open transactions");
         }
         openCount.incrementAndGet();
         LiveTransaction live = new LiveTransaction(
@@ -314,7 +314,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 String reason = fillsDisk && served.isWorking()
                         ? "it would have filled the leader's disk"
                         : served.holdsOthersUp() && gone.contains(served.origin)
-                                ? "its node can't be reached, and others waited to write"
+                                ? "its client's node is unreachable, and others waited to write"
                                 : served.overdue(now, limits, machine.writeGate()::isAwaited);
                 if (reason != null) {
                     served.live.close(reason);

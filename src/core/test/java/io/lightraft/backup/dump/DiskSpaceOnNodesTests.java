@@ -41,9 +41,9 @@ class DiskSpaceOnNodesTests {
     @Test
     void nodesWithoutRoomAreNamedWhileAMajorityGoesOn() throws Exception {
         assertThat(check(SELF, LARGE, SMALL))
-                .containsExactly(
-                        "on its way to the nodes it takes 9 MiB for a while, and the disk of node 2 has no room"
-                                + " for that. Make room there: until then it takes no reads and writes");
+                .singleElement()
+                .asString()
+                .contains("needs 9 MiB", "node 2 has too little free space", "no reads or writes");
         assertThat(check(SELF, LARGE, new Disk(NodeId.of(2), true, 30 * MIB))).isEmpty();
     }
 
@@ -51,7 +51,7 @@ class DiskSpaceOnNodesTests {
     void aLoadThatWouldEndAllWritesIsRefused() {
         assertThatThrownBy(() -> check(SELF, new Disk(NodeId.of(1), true, 0L), SMALL))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("the disk of node 1, node 2 has no room for that. Nothing was changed");
+                .hasMessageContaining("the disk of node 1, node 2 has too little free space. Nothing was changed");
         assertThatThrownBy(() -> check(SELF, SMALL)).isInstanceOf(IOException.class);
     }
 

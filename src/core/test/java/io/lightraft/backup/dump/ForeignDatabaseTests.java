@@ -97,7 +97,8 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
                 "CREATE INDEX j ON u(b)");
         exchangeIndexes(file);
 
-        assertCanBeUsed(file, "the index \"i\" didn't fit its table, and was made anew", "the index \"j\" didn't fit");
+        assertCanBeUsed(
+                file, "the index \"i\" didn't match its table, and was rebuilt", "the index \"j\" didn't match");
         write("DELETE FROM u WHERE a = 5");
 
         assertThat(PlainSqlite.content(node.machine.file(), "table")).startsWith("ok|");
@@ -118,7 +119,7 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
         }
         assertThatThrownBy(() -> load(file))
                 .isInstanceOf(ReplicaException.Rejected.class)
-                .hasMessageContaining("the index \"j\" doesn't fit its table, and can't be made anew")
+                .hasMessageContaining("the index \"j\" doesn't match its table, and can't be rebuilt")
                 .hasMessageEndingWith("load it again. Nothing was changed.");
     }
 
@@ -130,7 +131,7 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
                         "CREATE TABLE c(a CHECK(a > 0))",
                         "WITH RECURSIVE n(i) AS (VALUES(1) UNION ALL SELECT i + 1 FROM n LIMIT 500)"
                                 + " INSERT INTO c SELECT -i FROM n"),
-                "some rows are not as their table wants them: CHECK constraint failed in c");
+                "some rows violate their table's constraints: CHECK constraint failed in c");
         assertThat(sql.rows("SELECT count(*) FROM c")).containsExactly(List.of(500L));
     }
 
@@ -151,7 +152,7 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
                 "UPDATE sqlite_schema SET sql = 'CREATE VIRTUAL TABLE f USING fts4(x, tokenize=icu)' WHERE name = 'f'");
         exchangeIndexes(file);
 
-        assertThat(load(file)).anyMatch(note -> note.startsWith("the index \"i\"") && note.endsWith("made anew"));
+        assertThat(load(file)).anyMatch(note -> note.startsWith("the index \"i\"") && note.endsWith("rebuilt"));
         assertThat(sql.rows("SELECT a FROM c INDEXED BY i WHERE a = -150")).hasSize(1);
     }
 
@@ -168,10 +169,10 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
                         "CREATE TABLE _lightraft_state(applied_index)",
                         "CREATE VIEW _lightraft_members AS SELECT 1",
                         "CREATE TRIGGER tr AFTER INSERT ON t BEGIN UPDATE _lightraft_state SET applied_index = 0; END"),
-                "the index \"i\" was left out: it reaches into a table in which a virtual table keeps its own data",
+                "the index \"i\" was left out: it modifies a shadow table",
                 "the trigger \"audit\" was left out",
                 "the trigger \"cleaner\" was left out",
-                "the view \"_lightraft_members\" was left out: it reaches into Lightraft's own tables",
+                "the view \"_lightraft_members\" was left out: it refers to Lightraft's own tables",
                 "the trigger \"tr\" was left out");
         assertThat(sql.run("INSERT INTO f VALUES('other words')")).isNotNull();
         assertThat(sql.rows("SELECT count(*) FROM f WHERE f MATCH 'words'")).containsExactly(List.of(2L));
@@ -185,7 +186,7 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
                         "CREATE TRIGGER tr AFTER INSERT ON t BEGIN"
                                 + " UPDATE t SET b = (SELECT page_count FROM pragma_page_count); END"),
                 "the trigger \"tr\" was left out: \"pragma_page_count\" can't be part of a write",
-                "the view \"size\" is for reading only: \"pragma_page_count\" can't be part of a write");
+                "the view \"size\" can't be used in a write: \"pragma_page_count\" can't be part of a write");
         assertThat(sql.rows("SELECT pages > 0 FROM size")).containsExactly(List.of(1L));
     }
 
@@ -196,7 +197,7 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
                         "CREATE VIRTUAL TABLE f USING fts5(x)",
                         "INSERT INTO f VALUES('some words')",
                         "DELETE FROM f_data WHERE id > 10"),
-                "the index of the full-text table \"f\" didn't fit its rows, and was made anew");
+                "the index of the full-text table \"f\" didn't match its rows");
         assertThat(sql.rows("SELECT x FROM f WHERE f MATCH 'words'")).containsExactly(List.of("some words"));
     }
 
@@ -206,7 +207,7 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
         assertThatThrownBy(() -> load(file))
                 .isInstanceOf(ReplicaException.Rejected.class)
                 .hasMessageContaining("its virtual table \"f\" is damaged")
-                .hasMessageContaining("DROP it");
+                .hasMessageContaining("Drop or recreate it");
     }
 
     @Test
@@ -246,8 +247,8 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
                         "INSERT INTO key VALUES(9223372036854775807)",
                         "CREATE TABLE counted(id INTEGER PRIMARY KEY AUTOINCREMENT)",
                         "INSERT INTO counted VALUES(9223372036854775807)"),
-                "a row of the table \"hidden\" had the largest rowid there is, and got a smaller one",
-                "the table \"key\" has a row with the largest rowid there is, 9223372036854775807");
+                "a row of the table \"hidden\" had the largest rowid",
+                "the table \"key\" has a row with the largest rowid, 9223372036854775807");
         sql.run("INSERT INTO hidden VALUES('z')");
         write("INSERT INTO key DEFAULT VALUES", "INSERT INTO key SELECT NULL FROM t");
         assertThat(sql.rows("SELECT rowid FROM hidden")).containsExactly(List.of(5L), List.of(6L), List.of(7L));

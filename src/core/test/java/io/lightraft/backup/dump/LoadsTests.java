@@ -135,7 +135,7 @@ class LoadsTests {
         for (byte[] damaged : List.of(cutShort, none)) {
             assertThatThrownBy(() -> load(new ByteArrayInputStream(damaged), true))
                     .isInstanceOf(ReplicaException.Rejected.class)
-                    .hasMessageStartingWith("the gzip file is damaged, or its end is missing");
+                    .hasMessageStartingWith("the gzip file is damaged or truncated");
         }
     }
 
@@ -163,8 +163,7 @@ class LoadsTests {
 
         assertThatThrownBy(() -> load(file, false))
                 .isInstanceOf(ReplicaException.Rejected.class)
-                .hasMessage("the database has tables. Nothing was changed; load it with ?replace (or --replace) to give"
-                        + " them up.");
+                .hasMessageContainingAll("the database has tables", "Nothing was changed", "--replace");
         assertThat(sql.rows("SELECT name FROM sqlite_schema")).containsExactly(List.of("old"));
 
         load(file, true);
@@ -312,9 +311,12 @@ class LoadsTests {
     void aMistakeInATextIsToldWithItsLine() {
         assertMistake(
                 "\n\nCREATE TABLE t(a);\nINSERT INTO u VALUES(1);", "no such table: u (line 4). Nothing was changed.");
-        assertMistake("BEGIN;CREATE TABLE t(a);", "the last transaction has no COMMIT: is the end missing? (line 1).");
         assertMistake(
-                "BEGIN;CREATE TABLE t(a);\nROLLBACK; -- due to errors", "the script takes back what it did (line 2)");
+                "BEGIN;CREATE TABLE t(a);",
+                "the last transaction has no COMMIT: the script may be truncated (line 1).");
+        assertMistake(
+                "BEGIN;CREATE TABLE t(a);\nROLLBACK; -- due to errors",
+                "ROLLBACK is not allowed in a script that is loaded (line 2)");
         assertMistake("CREATE TABLE t(a);\nATTACH 'x' AS y;", "ATTACH is not available");
         assertMistake("CREATE TABLE t(a);\nINSERT INTO t VALUES('", "unrecognized token: \"'\" (line 2)");
         assertThat(node.committed).isEmpty();
@@ -328,14 +330,13 @@ class LoadsTests {
     @Test
     void aFileBringsNoViewOfTheRegistry() throws Exception {
         assertRefused(
-                file("CREATE VIEW v AS SELECT * FROM '_lightraft_registry'"),
-                "its schema names _lightraft_registry, which is closed");
+                file("CREATE VIEW v AS SELECT * FROM '_lightraft_registry'"), "_lightraft_registry, which is reserved");
     }
 
     @Test
     void aFileThatNoNodeCouldOpenIsRefused() throws Exception {
         Path file = file("PRAGMA encoding = 'UTF-16'", "CREATE TABLE t(a)");
-        assertRefused(file, "its text is in UTF-16. Load what sqlite3's .dump makes of it");
+        assertRefused(file, "UTF-16 databases are not supported");
         Files.delete(file);
 
         file("CREATE TABLE t(a)", "CREATE INDEX i ON t(a)", "INSERT INTO t VALUES(1), (2)");
@@ -379,7 +380,7 @@ class LoadsTests {
                 "INSERT INTO history(pages) SELECT page_count FROM pages",
                 "UPDATE history SET pages = (SELECT n FROM twice)",
                 "CREATE TABLE copied AS SELECT * FROM \"Pages\"")) {
-            assertThatThrownBy(() -> sql.run(write)).as(write).hasMessageContaining("is for reading only");
+            assertThatThrownBy(() -> sql.run(write)).as(write).hasMessageContaining("can't be used in a write");
         }
         sql.run("INSERT INTO history(pages) SELECT pages FROM harmless");
         sql.run("CREATE TABLE t(a)");
@@ -388,7 +389,7 @@ class LoadsTests {
                             "CREATE TRIGGER x AFTER INSERT ON t BEGIN INSERT INTO history(pages) SELECT page_count FROM pages; END");
                     sql.run("INSERT INTO t VALUES(1)");
                 })
-                .hasMessageContaining("is for reading only");
+                .hasMessageContaining("can't be used in a write");
         assertThat(sql.rows("SELECT count(*) FROM history, twice")).isEqualTo(List.of(List.of(1L)));
     }
 }

@@ -110,7 +110,7 @@ class ScriptsTests {
     void whatDoesSomethingIsNamed(String command) {
         assertThatThrownBy(() -> load(("CREATE TABLE t(a);\n\n" + command + "\nSELECT 1;").getBytes(UTF_8)))
                 .isInstanceOf(SqlFailure.class)
-                .hasMessageStartingWith(command.split(" ")[0] + " is for sqlite3 itself")
+                .hasMessageStartingWith(command.split(" ")[0] + " is a command of the sqlite3 shell")
                 .hasMessageEndingWith("(line 3). Nothing was changed.");
     }
 
@@ -190,7 +190,7 @@ class ScriptsTests {
                 .containsExactly(List.of("4DFC6C6C65722773", "4DFC6C6C65722773"), List.of("78", "5A6FC3AB"));
 
         assertThatThrownBy(() -> load("CREATE TABLE gr\u00f6\u00dfe(a)".getBytes(ISO_8859_1)))
-                .hasMessageStartingWith("a name is not in UTF-8. Convert the text");
+                .hasMessageStartingWith("a name is not in UTF-8");
     }
 
     @Test
@@ -230,7 +230,7 @@ class ScriptsTests {
         }
         for (String query : List.of("SELECT x FROM v39", "SELECT x FROM " + nested)) {
             assertThatThrownBy(() -> load((views + "INSERT INTO t " + query + ";").getBytes(UTF_8)))
-                    .hasMessageContaining("SQLite would need gigabytes to prepare this")
+                    .hasMessageContaining("the statement is too complex")
                     .hasMessageEndingWith("(line 42). Nothing was changed.");
         }
         assertThat(load(views.toString().getBytes(UTF_8))).isEmpty();
@@ -239,7 +239,7 @@ class ScriptsTests {
     @Test
     void aTextWithoutAStatementTakesNobodysPlace() {
         assertThatThrownBy(() -> load("-- CREATE TABLE t(a);\n.mode csv\n".getBytes(UTF_8)))
-                .hasMessageStartingWith("there is no statement in the text");
+                .hasMessageStartingWith("the script contains no statement");
     }
 
     /** Python's iterdump() writes values as they are. */
@@ -255,7 +255,7 @@ class ScriptsTests {
         String script = "CREATE TABLE t(a);\nINSERT INTO t VALUES" + values + " INSERT INTO t VALUES(2);";
         assertThatThrownBy(() -> load(script.getBytes(UTF_8)))
                 .isInstanceOf(SqlFailure.class)
-                .hasMessageContaining("can't hold a NUL character")
+                .hasMessageContaining("NUL character")
                 .hasMessageEndingWith("Nothing was changed.");
     }
 

@@ -131,7 +131,7 @@ class RestoreTests {
 
         restore(Target.NEWEST);
 
-        assertThat(output).doesNotContain("is not hashed here");
+        assertThat(output).doesNotContain("Skipped the content hash");
     }
 
     @Test

@@ -19,13 +19,13 @@ class ClockSkewDetectorTests {
         cluster.node(2).wallClockAheadMillis = 900;
         cluster.run(15_000);
         assertThat(cluster.node(0).status().clocks())
-                .isEqualTo("the clocks differ: that of node 1 is 40 days ahead of this node's");
+                .isEqualTo("the clocks differ: node 1's clock is 40 days ahead of this node's");
         assertThat(cluster.node(1).status().clocks())
-                .contains("that of node 0 is 40 days behind", "that of node 2 is 40 days behind");
+                .contains("node 0's clock is 40 days behind", "node 2's clock is 40 days behind");
 
         cluster.node(1).wallClockAheadMillis = -3000;
         cluster.run(15_000);
-        assertThat(cluster.node(0).status().clocks()).contains("node 1 is 3.0 seconds behind");
+        assertThat(cluster.node(0).status().clocks()).contains("node 1's clock is 3.0 seconds behind");
 
         cluster.node(1).wallClockAheadMillis = 0;
         cluster.run(15_000);

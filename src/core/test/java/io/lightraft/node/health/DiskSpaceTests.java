@@ -22,14 +22,14 @@ class DiskSpaceTests {
             disk.low("disk full");
             disk.low(null);
         }
-        assertThat(log).doesNotContain("takes writes").doesNotContain("takes no writes");
+        assertThat(log).doesNotContain("accepts writes").doesNotContain("refuses writes");
         assertThat(reported).containsExactly("no room to apply entry 7 true");
 
         disk.low("disk full");
         disk.diskSpaceFound();
-        assertThat(log).containsOnlyOnce("disk full. While it leads, this node takes no writes");
+        assertThat(log).containsOnlyOnce("disk full. As the leader, this node refuses writes");
         disk.low(null);
-        assertThat(log).containsOnlyOnce("there is room on the disk again");
+        assertThat(log).containsOnlyOnce("disk space is free again");
         assertThat(reported).containsExactly("no room to apply entry 7 true", "disk full false", "null false");
     }
 }

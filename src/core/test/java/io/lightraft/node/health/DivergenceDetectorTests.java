@@ -104,7 +104,7 @@ class DivergenceDetectorTests {
         report(3, 7, "b");
         assertThat(quarantine.alarm()).as("the third may still decide").isNull();
         report(2, 7, "a");
-        assertThat(quarantine.alarm()).contains("node 2 has another hash");
+        assertThat(quarantine.alarm()).contains("node 2 has a different hash");
         assertThat(quarantine.reason()).isNull();
         lead(8, "c");
         report(2, 8, "c");

@@ -43,6 +43,6 @@ class NodeHealthTests {
         for (int day = 1; day <= 30; day++) {
             health.tick();
         }
-        assertThat(health.impediment()).isEqualTo("the disk has not answered for 2592000000 ms");
+        assertThat(health.impediment()).isEqualTo("the disk has not responded for 2592000000 ms");
     }
 }

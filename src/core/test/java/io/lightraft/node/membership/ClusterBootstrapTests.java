@@ -181,8 +181,9 @@ class ClusterBootstrapTests {
         assertThat(cluster.nodes.get(2L).status().impediment())
                 .contains("a majority has no data: node 1, node 2", "docs/recovery.md");
         Node last = cluster.nodes.get(1L);
-        String without = "without node 1, node 2, which have no data. If their disks are lost for good, see recover in"
-                + " docs/recovery.md";
+        String without =
+                "not counting node 1, node 2, which have no data. If their disks are lost for good, see recover in"
+                        + " docs/recovery.md";
         assertThat(last.status().impediment()).isEqualTo("no quorum: 1 of 3 voters reachable, " + without);
         CompletableFuture<Long> read = last.read(TIMEOUT);
         cluster.run(2 * TIMEOUT);
@@ -296,7 +297,7 @@ class ClusterBootstrapTests {
         CompletableFuture<Long> read = nodes.get(2).read(TIMEOUT);
         cluster.run(2 * TIMEOUT);
         assertThatThrownBy(read::join)
-                .hasMessageContaining(" voters reachable, without node "
+                .hasMessageContaining(" voters reachable, not counting node "
                         + nodes.get(1).member.nodeId()
                         + ", which has no data. If its disk is lost for good, see recover");
         assertThat(nodes.get(1).status().impediment()).endsWith("waiting for the cluster's leader to add it");

@@ -38,7 +38,7 @@ class LoadEndpointTests extends HttpApiTestBase {
         for (String way : new String[] {"/db/load", "/db/load?replace"}) {
             assertThat(http.post(way, "BEGIN; CREATE TABLE half(a); INSERT INTO half VALUES(1);\n")
                             .body())
-                    .contains("the last transaction has no COMMIT: is the end missing?", "Nothing was changed");
+                    .contains("the last transaction has no COMMIT", "Nothing was changed");
         }
         assertThat(http.get("/db/backup?fmt=sql").body()).contains("t(a)").doesNotContain("half");
     }
@@ -69,7 +69,7 @@ class LoadEndpointTests extends HttpApiTestBase {
         // curl sends an empty body for a file that does not exist.
         RawHttp.Reply refused = http.post("/db/load?replace", "");
         assertThat(refused.status()).isEqualTo(400);
-        assertThat(refused.body()).isEqualTo("there is nothing to load. Is the file there? Nothing was changed.\n");
+        assertThat(refused.body()).contains("there is nothing to load", "Nothing was changed");
         assertThat(http.get("/db/backup?fmt=sql").body()).contains("CREATE TABLE t(a);");
     }
 

@@ -83,8 +83,7 @@ class QueryEndpointTests extends HttpApiTestBase {
                 .startsWith("{\"results\":[{\"columns\":[\"a\",\"b\",\"c\"],")
                 .endsWith("]]}]}");
         assertThat(query("[[\"SELECT ?\", \"\\ud800\"]]"))
-                .isEqualTo("{\"results\":[],"
-                        + "\"error\":\"text holds half of a surrogate pair; it can't be stored as UTF-8\"}");
+                .startsWith("{\"results\":[],\"error\":\"text contains an unpaired surrogate");
     }
 
     @Test

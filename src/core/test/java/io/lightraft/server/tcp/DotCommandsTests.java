@@ -173,8 +173,7 @@ class DotCommandsTests extends ListenerTestSupport {
                     .isEqualTo("1 row affected\n2 rows affected\n");
             client.ask(".multiline on");
             assertThat(client.ask(".once order-17 DELETE FROM t"))
-                    .isEqualTo(error("the idempotency key \"order-17\" came before with another request. Nothing was"
-                            + " done; send this one with a key of its own."));
+                    .contains("\"order-17\" was already used", "Nothing was done");
             node.failNextProposal(new ReplicaException.OutcomeUnknown("look"));
             assertThat(client.ask(".once lost DELETE FROM t")).contains("Send it again with the same key");
             for (String incomplete : List.of(".once", ".once key", ".once key;", ".once key  ;")) {

@@ -89,7 +89,7 @@ class DiskFullApplyTests {
             assertThat(machine.makeDurable()).isFalse();
             assertThatThrownBy(() -> machine.copyTo(disk.directory().resolve("copy")))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("has no room in " + disk.directory() + ": make room there");
+                    .hasMessageContaining("not enough disk space in " + disk.directory());
             machine.close();
             disk.clear();
             SqliteStateMachine again = open(file);
@@ -108,7 +108,7 @@ class DiskFullApplyTests {
             Path target = disk.directory().resolve("rewritten");
             assertThatThrownBy(() -> machine.rewriteTo(target))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("has no room in " + disk.directory() + ": make room there");
+                    .hasMessageContaining("not enough disk space in " + disk.directory());
             assertThat(target).doesNotExist();
             Log.run(machine, "DELETE FROM t WHERE rowid = 1");
             machine.rewriteTo(target);

@@ -83,6 +83,6 @@ class SkipTests {
         }
         assertThatThrownBy(() -> SqliteStateMachine.skip(file(0), ClusterLimits.DEFAULT, 2))
                 .isInstanceOf(NodeFault.class)
-                .hasMessageContaining("has been applied");
+                .hasMessageContaining("already been applied");
     }
 }

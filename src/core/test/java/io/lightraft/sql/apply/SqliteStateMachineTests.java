@@ -788,7 +788,7 @@ class SqliteStateMachineTests {
         }
         assertThatThrownBy(() -> SqliteStateMachine.open(foreign, ClusterLimits.DEFAULT))
                 .isInstanceOf(NodeFault.class)
-                .hasMessageContaining("did not make");
+                .hasMessageContaining("did not create");
     }
 
     @Test
@@ -819,7 +819,7 @@ class SqliteStateMachineTests {
         assertThatThrownBy(() -> run("INSERT INTO t VALUES('y')"))
                 .isInstanceOf(NodeFault.class)
                 .hasMessageContainingAll(
-                        "at index " + (machine.applied().index() + 1), "malformed", "damaged", "start this node again")
+                        "at index " + (machine.applied().index() + 1), "malformed", "damaged", "restart this node")
                 .hasMessageNotContainingAny("skip", "empty");
     }
 }

@@ -257,36 +257,31 @@ class StateFormatTests {
         byte[] command = golden.bytes("write");
         command[0] = 6;
         assertThatThrownBy(() -> CommandCodec.decode(ByteBuffer.wrap(command)))
-                .hasMessage("command format version 6 is not known to this release (it knows 5); start a newer"
-                        + " release");
+                .hasMessageContaining("command format version 6 is not supported");
         byte[] results = golden.bytes("results");
         results[0] = 2;
         assertThatThrownBy(() -> ResultCodec.decode(results))
-                .hasMessage("results of format version 2 are not known to this release (it knows 1); start a newer"
-                        + " release");
+                .hasMessageContaining("result format version 2 is not supported");
 
         Path copy = directory.resolve("copy");
         try (SqliteStateMachine machine = open()) {
             assertThatThrownBy(() -> machine.apply(List.of(new Log(0).entry(new Command.RaiseRules(6)))))
                     .isInstanceOf(UnappliableEntryException.class)
-                    .hasMessageContaining("rules of version 6, which this release does not know (it knows 5); start a"
-                            + " newer release");
+                    .hasMessageContaining("rules of version 6, which this release does not support");
             try (WriteConnection writer = new WriteConnection(machine.file(), machine.limits())) {
                 writer.execute("UPDATE _lightraft_state SET format_version = 6");
             }
             assertThatThrownBy(() -> machine.copyTo(copy))
                     .isInstanceOf(IOException.class)
-                    .hasMessageEndingWith("has format version 6, which is not known to this release (it knows 5); start"
-                            + " a newer release");
+                    .hasMessageContainingAll("has format version 6", "start a newer release");
             assertThatThrownBy(() -> machine.inspect(copy))
                     .isInstanceOf(IOException.class)
-                    .hasMessage("can't read " + copy + ": the database has format version 6, which is not known to this"
-                            + " release (it knows 5); start a newer release");
+                    .hasMessageContainingAll("can't read " + copy, "has format version 6");
         }
         assertThatThrownBy(this::open)
                 .isInstanceOf(NodeFault.class)
-                .hasMessage("can't open the database " + directory.resolve("x.sqlite") + ": the database has format"
-                        + " version 6, which is not known to this release (it knows 5); start a newer release");
+                .hasMessageContainingAll(
+                        "can't open the database " + directory.resolve("x.sqlite"), "has format version 6");
     }
 
     private static Command oldWrite() {

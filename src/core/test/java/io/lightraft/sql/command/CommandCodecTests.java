@@ -150,7 +150,7 @@ class CommandCodecTests {
             assertThatThrownBy(() -> CommandCodec.decode(cut)).isInstanceOf(IllegalArgumentException.class);
         }
         assertThatThrownBy(() -> CommandCodec.decode(ByteBuffer.wrap(Arrays.copyOf(bytes, bytes.length + 1))))
-                .hasMessageContaining("too many");
+                .hasMessageContaining("unexpected bytes");
     }
 
     @Test
@@ -159,7 +159,7 @@ class CommandCodecTests {
         byte[] bytes =
                 CommandCodec.encode(new Command.Transaction(SessionValues.NONE, null, 1, 2, 2, List.of(one, one)));
         Command cut = CommandCodec.decode(ByteBuffer.wrap(bytes, 0, bytes.length - 1));
-        assertThatThrownBy(() -> listed(cut)).hasMessageContaining("too early");
+        assertThatThrownBy(() -> listed(cut)).hasMessageContaining("truncated");
     }
 
     @Test
@@ -167,7 +167,7 @@ class CommandCodecTests {
         byte[] huge = {1, 0, 1, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, 7, 'x'};
         assertThatThrownBy(() -> CommandCodec.decode(ByteBuffer.wrap(huge)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("too early");
+                .hasMessageContaining("truncated");
     }
 
     @RepeatedTest(20)

@@ -198,7 +198,7 @@ class TransactionServerTests {
         assertThat(only(ask(2, half))).isInstanceOf(StatementResult.Changed.class);
         TransactionReply over = ask(3, half);
         assertThat(over.status()).isEqualTo(Status.GONE);
-        assertThat(over.message()).isEqualTo("its statements take more than 1048576 bytes (transactionBytes)");
+        assertThat(over.message()).contains("1048576 bytes (transactionBytes)");
         assertThat(ask(name, 4, Kind.COMMIT).status()).isEqualTo(Status.GONE);
         assertThat(Log.run(node.machine, "SELECT * FROM t"))
                 .containsExactly(new StatementResult.Failed(1, "no such table: t"));

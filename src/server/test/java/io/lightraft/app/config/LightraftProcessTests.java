@@ -268,8 +268,8 @@ class LightraftProcessTests {
             assertRefused(
                     start(List.of("-Djava.io.tmpdir=" + tmp.directory())),
                     "node 0 can't start: SQLite's native library can't be loaded from " + tmp.directory() + " or data."
-                            + " Is there no room, or are programs forbidden there (noexec)? -Dorg.sqlite.tmpdir=DIR names"
-                            + " another directory");
+                            + " Check that the directory has free space and is not mounted noexec,"
+                            + " or choose another with -Dorg.sqlite.tmpdir=DIR");
         }
     }
 

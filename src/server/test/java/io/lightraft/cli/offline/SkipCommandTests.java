@@ -92,7 +92,7 @@ class SkipCommandTests {
                 .allMatch(line -> line.contains("index " + index + " can't be applied")
                         && line.contains("skip --index=" + index));
 
-        assertThat(skip(1, 0)).contains("has been applied");
+        assertThat(skip(1, 0)).contains("already been applied");
         for (int node = 0; node < 3; node++) {
             assertThat(skip(index, node)).contains("node " + node + " will apply entry " + index);
         }

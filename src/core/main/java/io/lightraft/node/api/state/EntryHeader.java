@@ -44,8 +44,8 @@ public record EntryHeader(int formatVersion, long clockMillis, long seed, UUID i
         ByteBuffer in = ByteBuffer.wrap(data);
         int version = in.get();
         if (version != FORMAT_VERSION) {
-            throw new IllegalArgumentException("entry format version " + version + " is not known to this release (it"
-                    + " knows " + FORMAT_VERSION + "); start a newer release");
+            throw new IllegalArgumentException("entry format version " + version
+                    + " is not supported by this release (it supports " + FORMAT_VERSION + "); start a newer release");
         }
         return new EntryHeader(version, in.getLong(), in.getLong(), new UUID(in.getLong(), in.getLong()), in.getLong());
     }

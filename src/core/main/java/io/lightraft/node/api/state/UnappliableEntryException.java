@@ -14,9 +14,10 @@ public final class UnappliableEntryException extends RuntimeException {
     public UnappliableEntryException(long index, String reason, Throwable cause) {
         super(
                 "the entry at index " + index + " can't be applied: " + reason
-                        + ". If it stops every node, whatever their release, stop all of them, give each the same"
-                        + " command, java -jar lightraft.jar skip --index=" + index + " --node.index=N, and start them:"
-                        + " the entry is then recorded as one that did nothing.",
+                        + ". If it stops every node, even with the newest release: stop all nodes, run java"
+                        + " -jar lightraft.jar skip --index=" + index
+                        + " --node.index=N for each, and restart them. The entry is then recorded as"
+                        + " having no effect.",
                 cause);
     }
 }
