@@ -127,14 +127,14 @@ final class StreamForwarding {
         String named = "node " + node + ", which has this stream, ";
         HranaError error;
         if (cause instanceof ConnectException) {
-            error = HranaError.busy(named + "can't be reached. Nothing was done of this request, and its transaction is"
+            error = HranaError.busy(named + "can't be reached. Nothing was done, and the stream's transaction is"
                     + " rolled back; open a new stream.");
         } else if (cause instanceof SSLHandshakeException refused) {
-            error = HranaError.busy(named + "is not trusted: " + NodeClient.reason(refused)
-                    + ". Nothing was done of this request; open a new stream.");
+            error = HranaError.busy(
+                    named + "is not trusted: " + NodeClient.reason(refused) + ". Nothing was done; open a new stream.");
         } else {
             error = HranaError.unknown(
-                    "outcome unknown: " + named + "gave no answer. Look what was done before you repeat it.");
+                    "outcome unknown: " + named + "did not answer. Check what was applied before retrying.");
         }
         return new HranaException(HttpServletResponse.SC_BAD_GATEWAY, error);
     }
