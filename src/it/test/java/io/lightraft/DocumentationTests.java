@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.jdbc.Driver;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +34,9 @@ class DocumentationTests {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(?:#[^)]*)?\\)");
     private static final Pattern SECTION_LINK = Pattern.compile("\\]\\(([^)#:]*)#([^)]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+    private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
+    private static final Pattern LITERAL = Pattern.compile("\".*\"");
+    private static final PathMatcher MAIN_SOURCE = FileSystems.getDefault().getPathMatcher("glob:src/*/main/**.java");
     private static final Pattern NAMED_PLACE = Pattern.compile("<a id=\"([^\"]+)\">");
 
     @ParameterizedTest
@@ -171,6 +176,37 @@ class DocumentationTests {
                 .isNotEmpty()
                 .allSatisfy(path ->
                         assertThat(pages).containsPattern(path.replaceAll("\\{\\w+}", "[^/\\\\s`]+") + "(?![\\w/])"));
+    }
+
+    @Test
+    void everyListedErrorOccursInTheMainSources() throws IOException {
+        List<String> phrases = Files.readAllLines(Path.of("docs/errors.md")).stream()
+                .dropWhile(line -> !line.startsWith("## "))
+                .filter(line -> line.startsWith("| `"))
+                .flatMap(row -> QUOTED.matcher(row.split("\\|")[1]).results())
+                .flatMap(message -> Stream.of(message.group(1).split(" … ")))
+                .toList();
+        String literals = stringLiteralsOfMainSources();
+
+        assertThat(phrases)
+                .isNotEmpty()
+                .filteredOn(phrase -> !literals.contains(phrase))
+                .as("phrases in docs/errors.md that no message contains")
+                .isEmpty();
+    }
+
+    /** Returns one literal per line. Literals that are joined with + count as one. */
+    private static String stringLiteralsOfMainSources() throws IOException {
+        StringBuilder literals = new StringBuilder();
+        try (Stream<Path> files = Files.walk(Path.of("src"))) {
+            for (Path file : files.filter(MAIN_SOURCE::matches).toList()) {
+                String source = Files.readString(file).replaceAll("\"\\s*\\+\\s*\"", "");
+                LITERAL.matcher(source)
+                        .results()
+                        .forEach(literal -> literals.append(literal.group()).append('\n'));
+            }
+        }
+        return literals.toString();
     }
 
     static List<String> documents() throws IOException {
