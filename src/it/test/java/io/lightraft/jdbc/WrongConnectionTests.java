@@ -75,7 +75,7 @@ class WrongConnectionTests {
 
     @Test
     void aCertificateThatIsNotTrustedIsToldByThePropertyThatIsMissing() throws Exception {
-        refused(node.url + "?tls=true").hasMessageContaining("Add ca=FILE").hasMessageNotContaining("speak TLS");
+        refused(node.url + "?tls=true").hasMessageContaining("Add ca=FILE").hasMessageNotContaining("remove tls");
         TlsFiles others = new Authority().issue(directory.resolve("others"), UnaryOperator.identity());
         refused(node.url + "?ca=" + others.ca()).hasMessageContaining("with the issuer's certificate");
     }
@@ -94,7 +94,7 @@ class WrongConnectionTests {
         other.start();
         try {
             refused("jdbc:lightraft://127.0.0.1:" + other.getAddress().getPort() + "/?ca=" + ca)
-                    .hasMessageContaining("It has to name the host that the URL names");
+                    .hasMessageContaining("must match the host name");
         } finally {
             other.stop(0);
         }
@@ -112,7 +112,7 @@ class WrongConnectionTests {
         try {
             String url = "jdbc:lightraft://127.0.0.1:" + other.getAddress().getPort() + "/";
             refused(url).hasMessageContaining("httpBindPort");
-            refused(url + "?tls=true&connectTimeout=500").hasMessageContaining("leave tls and ca out of the URL");
+            refused(url + "?tls=true&connectTimeout=500").hasMessageContaining("remove tls and ca");
         } finally {
             other.stop(0);
         }

@@ -87,7 +87,7 @@ final class Batch {
     private void oneByOne() throws SQLException {
         for (BoundStatement statement : statements) {
             if (SqlKind.of(statement.sql()).isRead()) {
-                throw new SQLException("A batch can't have a query: " + statement.sql(), "07005");
+                throw new SQLException("A batch cannot contain a query: " + statement.sql(), "07005");
             }
             outcomes.add(session.execute(statement, Rows.ALL, call));
         }

@@ -48,8 +48,8 @@ final class Certificates {
             }
             return known.factory();
         } catch (IOException | GeneralSecurityException e) {
-            SQLException wrong = ConnectionUrl.invalid(
-                    "The property ca names " + path + ", which has no certificates in PEM that could be read: " + e);
+            SQLException wrong =
+                    ConnectionUrl.invalid("Cannot read PEM certificates from " + path + " (property ca): " + e);
             wrong.initCause(e);
             throw wrong;
         }

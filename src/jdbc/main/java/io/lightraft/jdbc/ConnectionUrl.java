@@ -9,13 +9,11 @@ import java.sql.SQLNonTransientConnectionException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a JDBC URL such as {@code jdbc:lightraft://db1:4001,db2:4001/?name=value&…}. */
@@ -23,7 +21,6 @@ final class ConnectionUrl {
 
     static final String PREFIX = "jdbc:lightraft:";
 
-    private static final String FORM = "The URL has to look like jdbc:lightraft://db1:4001,db2:4001/?name=value";
     private static final String LOCAL = "embedded";
     private static final String DEFAULT_HOST = "localhost";
     private static final int DEFAULT_PORT = 4001;
@@ -52,7 +49,7 @@ final class ConnectionUrl {
         this.text = text;
         String rest = text.substring(PREFIX.length());
         if (local == null && !rest.startsWith("//")) {
-            throw invalid(FORM + ", and not like " + text);
+            throw invalid("Invalid JDBC URL '" + text + "'. Expected jdbc:lightraft://host:port,host:port/?name=value");
         }
         int query = rest.indexOf('?');
         String place = rest.substring(2, query < 0 ? rest.length() : query);
@@ -86,10 +83,7 @@ final class ConnectionUrl {
                 String name = decoded(equals < 0 ? pair : pair.substring(0, equals));
                 Property property = Property.of(name);
                 if (property == null) {
-                    throw invalid("The URL has a property '" + name + "', which is not known. There are "
-                            + Arrays.stream(Property.values())
-                                    .map(Property::key)
-                                    .collect(Collectors.joining(", ")));
+                    throw Property.unknown(name);
                 }
                 values.put(property, equals < 0 ? "true" : decoded(pair.substring(equals + 1)));
             }
@@ -101,16 +95,15 @@ final class ConnectionUrl {
         try {
             return java.net.URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw invalid("In the URL, '" + value + "' has a % that is not followed by two hex digits."
-                    + " Write %25 for a percent sign");
+            throw invalid("Invalid percent-encoding in the JDBC URL: '" + value + "'. Write %25 for a percent sign");
         }
     }
 
     private static List<Host> hosts(String place) throws SQLException {
         int slash = place.indexOf('/');
         if (slash >= 0 && slash < place.length() - 1) {
-            throw invalid("The URL names a database, '" + place.substring(slash + 1)
-                    + "', but a cluster has a single one, without a name. End the URL with the slash before it");
+            throw invalid("Database names are not supported: a cluster has one database. Remove '"
+                    + place.substring(slash + 1) + "' from the JDBC URL");
         }
         List<Host> hosts = new ArrayList<>();
         for (String host : (slash < 0 ? place : place.substring(0, slash)).split(",")) {
@@ -124,7 +117,8 @@ final class ConnectionUrl {
         boolean withPort = colon > host.lastIndexOf(']');
         String name = withPort ? host.substring(0, colon) : host;
         if (name.indexOf('@') >= 0) {
-            throw invalid("The URL has a login before the host. Give it as properties: ?user=NAME&password=PASSWORD");
+            throw invalid(
+                    "Credentials before the host are not supported in the JDBC URL. Use ?user=NAME&password=PASSWORD");
         }
         try {
             int port = withPort ? Integer.parseInt(host.substring(colon + 1)) : DEFAULT_PORT;
@@ -134,7 +128,7 @@ final class ConnectionUrl {
         } catch (NumberFormatException e) {
             // reported below
         }
-        throw invalid("'" + host + "' in the URL has no port between 1 and 65535 after its colon");
+        throw invalid("Invalid port in the JDBC URL: '" + host + "'. Expected a number from 1 to 65535");
     }
 
     private @Nullable String authorization() {
@@ -152,7 +146,8 @@ final class ConnectionUrl {
         try {
             return name.equals("system") ? ZoneId.systemDefault() : ZoneId.of(name);
         } catch (DateTimeException e) {
-            throw invalid("The property zone is '" + name + "', and not a zone such as UTC, Europe/Vienna or system");
+            throw invalid("Invalid value '" + name
+                    + "' for property zone. Expected a time zone such as UTC, Europe/Vienna or system");
         }
     }
 

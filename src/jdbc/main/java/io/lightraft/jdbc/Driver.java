@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>token</td><td></td><td>to log in with a token instead</td></tr>
  * <tr><td>tls</td><td>false</td><td>encrypts connections; Java must trust the nodes' certificates</td></tr>
  * <tr><td>ca</td><td></td><td>a PEM file with the certificates to trust; implies TLS</td></tr>
- * <tr><td>connectTimeout</td><td>5000</td><td>how long to wait for a node's first sign of life: a duration such as
+ * <tr><td>connectTimeout</td><td>5000</td><td>timeout for connecting to a node: a duration such as
  *     {@code 5s}, or a number of milliseconds</td></tr>
  * <tr><td>socketTimeout</td><td>0</td><td>how long to wait for a statement's answer; 0 for no limit</td></tr>
  * <tr><td>begin</td><td>auto</td><td>when transactions take the write lock: {@code immediate} when they begin,

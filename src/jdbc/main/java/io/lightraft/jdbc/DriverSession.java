@@ -251,7 +251,7 @@ final class DriverSession {
     /** Marks the open transaction as lost if its stream broke, during whatever request. */
     private void noticeLoss() {
         if (transaction.isOpen() && sender.stream().isNew()) {
-            transaction.lose("the connection to its node broke");
+            transaction.lose("the connection to the node was lost");
         }
     }
 
@@ -336,7 +336,8 @@ final class DriverSession {
 
     void setReadOnly(boolean on) throws SQLException {
         if (on != readOnly && transaction.state() != State.NONE) {
-            throw new SQLException("A transaction is open. Set this before it begins, or after it ends.", "25001");
+            throw new SQLException(
+                    "Cannot change the read-only mode inside a transaction. Commit or roll back first.", "25001");
         }
         readOnly = on;
     }

@@ -9,7 +9,6 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.Arrays;
 import java.util.Properties;
 import java.util.logging.Logger;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +48,7 @@ public final class EmbeddedDataSource implements DataSource {
             Property property = Arrays.stream(Property.values())
                     .filter(candidate -> letters(candidate.key()).equalsIgnoreCase(letters(name)))
                     .findFirst()
-                    .orElseThrow(() -> ConnectionUrl.invalid("There is no property " + name + ", but "
-                            + Arrays.stream(Property.values())
-                                    .map(Property::key)
-                                    .collect(Collectors.joining(", "))));
+                    .orElseThrow(() -> Property.unknown(name));
             known.setProperty(property.key(), info.getProperty(name));
         }
         return known;

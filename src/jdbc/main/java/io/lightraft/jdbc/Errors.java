@@ -114,23 +114,27 @@ final class Errors {
                 default:
             }
         }
-        return new SQLTransientConnectionException("Nothing was done: " + e.getMessage(), "08001", e);
+        return new SQLTransientConnectionException(
+                "Connection failed. Nothing was done: " + e.getMessage(), "08001", e);
     }
 
     static SQLException timedOut(IOException e) {
-        return new SQLTimeoutException("The timeout expired before the answer arrived.", "57014", 9, e);
+        return new SQLTimeoutException("The statement timed out before the node responded.", "57014", 9, e);
     }
 
     /** Returns the exception for a query whose answer broke off. The program may already have some of its rows. */
     static SQLException cutOff(IOException e) {
         return e instanceof NodeException none && none.reason() == NodeException.Reason.BROKEN
                 ? new SQLTransientConnectionException(
-                        "The rest of the rows can't be read: " + e.getMessage() + ". Run the query again.", "08001", e)
+                        "Connection lost while reading the result set: " + e.getMessage() + ". Run the query again.",
+                        "08001",
+                        e)
                 : notDone(e);
     }
 
     static SQLException interrupted(InterruptedException e) {
-        return new SQLTransientConnectionException("Nothing was done: interrupted on the way to a node.", "08001", e);
+        return new SQLTransientConnectionException(
+                "The thread was interrupted before the statement ran. Nothing was done.", "08001", e);
     }
 
     static SQLException unknown(String message, @Nullable Throwable cause) {
@@ -139,14 +143,14 @@ final class Errors {
 
     /** Returns the exception for a write whose answer was lost, so that its outcome is unknown. */
     static SQLException unanswered(IOException e) {
-        return unknown("Outcome unknown: " + e.getMessage() + ". Check whether it was applied before retrying.", e);
+        return unknown(
+                "Outcome unknown: " + e.getMessage() + ". Check whether the write was applied before retrying.", e);
     }
 
     /** Returns the exception for a transaction that can't continue. */
     static SQLException lost(String why, @Nullable Throwable cause) {
         return new SQLTransactionRollbackException(
-                "The transaction is lost, and nothing of it was done: " + why
-                        + ". Call rollback(), and begin it again.",
+                "The transaction was rolled back: " + why + ". Call rollback(), then retry the transaction.",
                 "40001",
                 BUSY,
                 cause);

@@ -109,7 +109,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     /** Refuses updatable result sets. A sensitive one is downgraded to insensitive, as JDBC allows. */
     private static boolean scrolls(int type, int concurrency) throws SQLException {
         if (concurrency != ResultSet.CONCUR_READ_ONLY) {
-            throw Unsupported.because("Results can only be read. Ask for CONCUR_READ_ONLY, and send an UPDATE.");
+            throw Unsupported.because("Updatable result sets are not supported. Use CONCUR_READ_ONLY and an UPDATE.");
         }
         return type == ResultSet.TYPE_SCROLL_INSENSITIVE || type == ResultSet.TYPE_SCROLL_SENSITIVE;
     }
@@ -164,7 +164,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     private void checkTransaction() throws SQLException {
         checkOpen();
         if (session.isAutoCommit()) {
-            throw new SQLException("Each statement is committed by itself. Call setAutoCommit(false) first.", "25000");
+            throw new SQLException("Not allowed in auto-commit mode. Call setAutoCommit(false) first.", "25000");
         }
     }
 
@@ -234,7 +234,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public boolean isValid(int seconds) throws SQLException {
         if (seconds < 0) {
-            throw new SQLException("A timeout can't be negative.", "22023");
+            throw new SQLException("The timeout cannot be negative.", "22023");
         }
         try {
             checkOpen();
@@ -255,7 +255,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     public void setNetworkTimeout(Executor executor, int millis) throws SQLException {
         checkOpen();
         if (millis < 0) {
-            throw new SQLException("A timeout can't be negative.", "22023");
+            throw new SQLException("The timeout cannot be negative.", "22023");
         }
         session.setTimeoutMillis(millis);
     }
@@ -286,7 +286,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                 && level != TRANSACTION_READ_COMMITTED
                 && level != TRANSACTION_REPEATABLE_READ
                 && level != TRANSACTION_SERIALIZABLE) {
-            throw new SQLException(level + " is not an isolation level.", "22023");
+            throw new SQLException("Invalid transaction isolation level: " + level + ".", "22023");
         }
         isolation = level;
     }
@@ -319,7 +319,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     public void setHoldability(int holdability) throws SQLException {
         checkOpen();
         if (holdability != ResultSet.CLOSE_CURSORS_AT_COMMIT) {
-            throw Unsupported.because("Results end with their transaction. Ask for CLOSE_CURSORS_AT_COMMIT.");
+            throw Unsupported.because("Holdable result sets are not supported. Use CLOSE_CURSORS_AT_COMMIT.");
         }
     }
 

@@ -197,7 +197,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     @Override
     public void setArray(int parameter, @Nullable Array value) throws SQLException {
-        throw Unsupported.because("SQLite has no type for Array.");
+        throw Unsupported.because("Parameters of type Array are not supported by SQLite.");
     }
 
     @Override
@@ -357,17 +357,17 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     @Override
     public void setRef(int parameter, @Nullable Ref value) throws SQLException {
-        throw Unsupported.because("SQLite has no type for Ref.");
+        throw Unsupported.because("Parameters of type Ref are not supported by SQLite.");
     }
 
     @Override
     public void setRowId(int parameter, @Nullable RowId value) throws SQLException {
-        throw Unsupported.because("SQLite has no type for RowId.");
+        throw Unsupported.because("Parameters of type RowId are not supported by SQLite.");
     }
 
     @Override
     public void setSQLXML(int parameter, @Nullable SQLXML value) throws SQLException {
-        throw Unsupported.because("SQLite has no type for SQLXML.");
+        throw Unsupported.because("Parameters of type SQLXML are not supported by SQLite.");
     }
 
     @Override

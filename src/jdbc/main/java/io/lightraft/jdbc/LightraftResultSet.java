@@ -142,7 +142,8 @@ final class LightraftResultSet extends NavigableResultSet {
     private @Nullable Object value(int column) throws SQLException {
         @Nullable Object[] current = row();
         if (column < 1 || column > current.length) {
-            throw new SQLException("There is no column " + column + ", only 1 to " + current.length + ".", "07009");
+            throw new SQLException(
+                    "Column index " + column + " is out of range (1 to " + current.length + ").", "07009");
         }
         Object value = current[column - 1];
         wasNull = value == null;
@@ -305,7 +306,7 @@ final class LightraftResultSet extends NavigableResultSet {
         try {
             return text == null ? null : URI.create(text).toURL();
         } catch (IllegalArgumentException | MalformedURLException e) {
-            throw new SQLDataException("'" + text + "' is not a URL.", "22018", e);
+            throw new SQLDataException("'" + text + "' is not a valid URL.", "22018", e);
         }
     }
 
@@ -319,7 +320,7 @@ final class LightraftResultSet extends NavigableResultSet {
     @Override
     public @Nullable Object getObject(int column, @Nullable Map<String, Class<?>> types) throws SQLException {
         if (types != null && !types.isEmpty()) {
-            throw Unsupported.because("SQLite has no user-defined types. Leave the map empty.");
+            throw Unsupported.because("User-defined types are not supported. Pass an empty type map.");
         }
         return getObject(column);
     }
@@ -328,8 +329,8 @@ final class LightraftResultSet extends NavigableResultSet {
     public <T> @Nullable T getObject(int column, @Nullable Class<T> type) throws SQLException {
         if (type == null || !Conversions.isKnown(type)) {
             throw new SQLException(
-                    "A value can't be read as " + (type == null ? "null" : type.getName())
-                            + ". Read it as a String, and convert that.",
+                    "Cannot convert the column value to " + (type == null ? "null" : type.getName())
+                            + ". Read it as a String and convert it yourself.",
                     "22018");
         } else if (type == BigDecimal.class) {
             return type.cast(getBigDecimal(column));
@@ -382,7 +383,7 @@ final class LightraftResultSet extends NavigableResultSet {
     @Override
     public void setFetchSize(int count) throws SQLException {
         if (count < 0) {
-            throw new SQLException("A fetch size can't be negative.", "22023");
+            throw new SQLException("The fetch size cannot be negative.", "22023");
         }
     }
 

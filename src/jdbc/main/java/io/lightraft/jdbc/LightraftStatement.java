@@ -169,7 +169,8 @@ class LightraftStatement extends PlainStatement {
         if (!SqlKind.of(statement.sql()).isRead() && split(statement).stream().allMatch(SqlKind::givesNoRows)) {
             forget();
             throw new SQLException(
-                    "The statement returns no rows, and was not run. Use execute() or executeUpdate().", "02000");
+                    "The statement was not run, because it returns no result set. Use execute() or executeUpdate().",
+                    "02000");
         }
         run(statement, GeneratedKeys.NONE);
         while (result == null && !more.isEmpty()) {
@@ -178,7 +179,7 @@ class LightraftStatement extends PlainStatement {
         ResultSet rows = result;
         if (rows == null) {
             throw new SQLException(
-                    "The statement was run, and gives no rows. Use execute() or executeUpdate().", "02000");
+                    "The statement was run, but returned no result set. Use execute() or executeUpdate().", "02000");
         }
         return rows;
     }
@@ -332,7 +333,7 @@ class LightraftStatement extends PlainStatement {
         if (current == KEEP_CURRENT_RESULT) {
             result = null;
         } else if (current != CLOSE_CURRENT_RESULT && current != CLOSE_ALL_RESULTS) {
-            throw new SQLException(current + " says nothing about the current result.", "22023");
+            throw new SQLException("Invalid argument for getMoreResults(): " + current + ".", "22023");
         }
         closeResult();
         return nextResult();
@@ -381,13 +382,13 @@ class LightraftStatement extends PlainStatement {
 
     @Override
     public void setQueryTimeout(int seconds) throws SQLException {
-        timeoutSeconds = (int) notNegative(seconds, "A timeout");
+        timeoutSeconds = (int) notNegative(seconds, "The query timeout");
     }
 
     private long notNegative(long number, String what) throws SQLException {
         checkOpen();
         if (number < 0) {
-            throw new SQLException(what + " can't be negative.", "22023");
+            throw new SQLException(what + " cannot be negative.", "22023");
         }
         return number;
     }
@@ -401,7 +402,7 @@ class LightraftStatement extends PlainStatement {
     /** Sets how many rows a query waits for before it returns its result set. The other rows arrive afterwards. */
     @Override
     public void setFetchSize(int rows) throws SQLException {
-        fetchSize = (int) notNegative(rows, "A fetch size");
+        fetchSize = (int) notNegative(rows, "The fetch size");
     }
 
     @Override
@@ -412,7 +413,7 @@ class LightraftStatement extends PlainStatement {
 
     @Override
     public void setLargeMaxRows(long rows) throws SQLException {
-        maxRows = notNegative(rows, "A number of rows");
+        maxRows = notNegative(rows, "The maximum number of rows");
     }
 
     @Override

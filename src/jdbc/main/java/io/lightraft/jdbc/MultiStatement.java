@@ -45,7 +45,8 @@ final class MultiStatement {
                 .orElse(null);
         boolean begins = !session.isAutoCommit() && !transaction.isOpen() && change != SqlKind.CONTROL;
         if (session.isReadOnly() && session.isAutoCommit() && !reads) {
-            throw new SQLException("The connection is read-only, and takes one statement at a time.", "25006");
+            throw new SQLException(
+                    "A read-only connection runs several statements in one string only if all are queries.", "25006");
         }
         SqlKind access = reads ? SqlKind.READ : SqlKind.WRITE;
         session.beforeStatement(access);

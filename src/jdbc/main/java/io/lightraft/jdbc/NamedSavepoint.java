@@ -14,7 +14,7 @@ record NamedSavepoint(int id, @Nullable String name) implements Savepoint {
     @Override
     public int getSavepointId() throws SQLException {
         if (name != null) {
-            throw new SQLException("This savepoint has a name, and no number.", "3B001");
+            throw new SQLException("A named savepoint has no id. Use getSavepointName().", "3B001");
         }
         return id;
     }
@@ -22,7 +22,7 @@ record NamedSavepoint(int id, @Nullable String name) implements Savepoint {
     @Override
     public String getSavepointName() throws SQLException {
         if (name == null) {
-            throw new SQLException("This savepoint has a number, and no name.", "3B001");
+            throw new SQLException("An unnamed savepoint has no name. Use getSavepointId().", "3B001");
         }
         return name;
     }

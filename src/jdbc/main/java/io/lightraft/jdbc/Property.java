@@ -5,29 +5,34 @@ import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A property of the driver, set in the URL or in a connection's {@code Properties}. */
 enum Property {
-    USER("", "", "name to log in with"),
-    PASSWORD("", "", "password to log in with"),
-    TOKEN("", "", "token to log in with, instead of a name"),
-    TLS("false", "true|false", "encrypted connections, if Java trusts the issuer of the nodes' certificates"),
-    CA("", "", "a PEM file with the certificates to trust; means TLS"),
-    CONNECT_TIMEOUT("5000", "", "how long to wait for a node's first sign of life: 5s, or milliseconds"),
-    SOCKET_TIMEOUT("0", "", "how long to wait for the answer to a statement: 5s, or milliseconds; 0 for no limit"),
+    USER("", "", "User name"),
+    PASSWORD("", "", "Password"),
+    TOKEN("", "", "Access token, instead of a user name and password"),
+    TLS("false", "true|false", "Whether to use TLS. Without ca, the JVM's trust store verifies the nodes"),
+    CA("", "", "PEM file with the CA certificates to trust. Enables TLS"),
+    CONNECT_TIMEOUT("5000", "", "Timeout for connecting to a node, in milliseconds or with a unit (5s)"),
+    SOCKET_TIMEOUT("0", "", "Timeout for a statement, in milliseconds or with a unit (5s). 0 means no limit"),
     BEGIN(
             "auto",
             "auto|concurrent|immediate|deferred",
-            "when transactions take the write lock: concurrent ones run side by side without it; auto learns which write"),
-    DATES("text", "text|millis", "how dates and times are written; millis for data that xerial's driver has written"),
-    ZONE("UTC", "", "the time zone of instants that are written as text"),
+            "When a transaction takes the write lock: at BEGIN (immediate), at its first write (deferred),"
+                    + " as predicted from earlier transactions (auto), or only when needed (concurrent)"),
+    DATES("text", "text|millis", "Storage format of dates and times. millis is compatible with org.xerial:sqlite-jdbc"),
+    ZONE("UTC", "", "Time zone in which timestamps are stored as text"),
     LEVEL(
             "linearizable",
             "none|weak|auto|linearizable|strong",
-            "how fresh reads outside of transactions are; none is quick, and may be old"),
-    ONCE("false", "true|false", "gives each single write a key, so that it can be sent again when an answer is lost"),
-    FOREIGN_KEYS("on", "on|off|true|false", "whether foreign keys are enforced");
+            "Consistency level of reads outside transactions. none is fastest, but may return stale data"),
+    ONCE(
+            "false",
+            "true|false",
+            "Whether auto-commit writes get an idempotency key and are retried if the response is lost"),
+    FOREIGN_KEYS("on", "on|off|true|false", "Whether foreign keys are enforced");
 
     private final String defaultValue;
     private final String choices;
@@ -56,6 +61,12 @@ enum Property {
         return words.length == 1
                 ? words[0]
                 : words[0] + Character.toUpperCase(words[1].charAt(0)) + words[1].substring(1);
+    }
+
+    /** Returns the exception for a name that is not a property. */
+    static SQLException unknown(String name) {
+        return ConnectionUrl.invalid("Unknown connection property '" + name + "'. Valid properties: "
+                + Arrays.stream(values()).map(Property::key).collect(Collectors.joining(", ")));
     }
 
     static @Nullable Property of(String name) {
@@ -89,7 +100,7 @@ enum Property {
     }
 
     private SQLException invalid(String value, String expected) {
-        return ConnectionUrl.invalid("The property " + key() + " is '" + value + "'. It has to be " + expected);
+        return ConnectionUrl.invalid("Invalid value '" + value + "' for property " + key() + ". Expected " + expected);
     }
 
     DriverPropertyInfo info(String value) {

@@ -150,7 +150,7 @@ final class Rows {
 
     /** Records that the remaining rows will never come, because the transaction has ended. */
     void cutOff() {
-        endWith(Errors.closed("The result has ended with its transaction, and"));
+        endWith(new SQLException("The result set was closed because its transaction ended.", "24000"));
     }
 
     private void endWith(SQLException failure) {

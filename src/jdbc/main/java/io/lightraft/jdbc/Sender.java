@@ -229,7 +229,10 @@ final class Sender {
                 Thread.currentThread().interrupt();
                 if (risk != Risk.KEYED_COMMIT) {
                     throw inDoubt
-                            ? Errors.unknown("Outcome unknown: interrupted before there was an answer.", e)
+                            ? Errors.unknown(
+                                    "Outcome unknown: the thread was interrupted while waiting for the response."
+                                            + " Check whether the write was applied before retrying.",
+                                    e)
                             : Errors.interrupted(e);
                 }
             }

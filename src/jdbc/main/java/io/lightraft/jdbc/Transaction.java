@@ -205,7 +205,7 @@ final class Transaction {
         } else if (!isOpen && state == State.OPEN && change != null) {
             end();
         } else if (!isOpen && state == State.OPEN) {
-            lose(failure == null ? "the node has ended it" : failure.message());
+            lose(failure == null ? "the node ended the transaction" : failure.message());
         }
     }
 

@@ -186,7 +186,7 @@ class EmbeddedNodeTests {
 
         assertThatThrownBy(() -> node.dataSource().getConnection())
                 .isInstanceOf(SQLTransientConnectionException.class)
-                .hasMessageContaining("does not run");
+                .hasMessageContaining("is not running");
         EmbeddedNode other = new EmbeddedNode(LightraftProperties.in(directory), failure -> {});
         other.start();
         other.stop();

@@ -92,8 +92,8 @@ class StartFailureTests {
 
     @Test
     void aPropertyOfTheDriverMayBeWrittenAsSpringDoesAndHasToBeThere() {
-        assertRefused("lightraft.jdbc: There is no property lebel, but user,", Map.of("lightraft.jdbc.lebel", "none"));
-        assertRefused("socketTimeout is 'soon'", Map.of("lightraft.jdbc.socket-timeout", "soon"));
-        assertRefused("foreign_keys is 'maybe'", Map.of("lightraft.jdbc.foreign.keys", "maybe"));
+        assertRefused("lightraft.jdbc: Unknown connection property 'lebel'", Map.of("lightraft.jdbc.lebel", "none"));
+        assertRefused("'soon' for property socketTimeout", Map.of("lightraft.jdbc.socket-timeout", "soon"));
+        assertRefused("'maybe' for property foreign_keys", Map.of("lightraft.jdbc.foreign.keys", "maybe"));
     }
 }

@@ -46,7 +46,10 @@ public abstract class NavigableResultSet extends ResultSetByLabel {
         checkOpen();
         if (!isOnRow()) {
             throw new SQLException(
-                    position > 0 ? "There is no further row." : "There is no row yet: call next() first.", "24000");
+                    position > 0
+                            ? "No current row: the cursor is after the last row."
+                            : "No current row: call next() first.",
+                    "24000");
         }
         return kept.get(scrolls ? (int) position - 1 : 0);
     }
@@ -79,7 +82,7 @@ public abstract class NavigableResultSet extends ResultSetByLabel {
         checkOpen();
         if (!scrolls) {
             throw Unsupported.because(
-                    "This result is forward-only. Create the statement with ResultSet.TYPE_SCROLL_INSENSITIVE.");
+                    "The result set is forward-only. Create the statement with ResultSet.TYPE_SCROLL_INSENSITIVE.");
         }
     }
 
@@ -174,7 +177,7 @@ public abstract class NavigableResultSet extends ResultSetByLabel {
     @Override
     public void setFetchDirection(int newDirection) throws SQLException {
         if (newDirection < FETCH_FORWARD || newDirection > FETCH_UNKNOWN) {
-            throw new SQLException(newDirection + " is not a fetch direction.", "22023");
+            throw new SQLException("Invalid fetch direction: " + newDirection + ".", "22023");
         } else if (newDirection != FETCH_FORWARD) {
             checkScrolls();
         }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class PlainConnection implements Connection {
 
     private static SQLException noProcedures() {
-        return Unsupported.because("SQLite has no stored procedures. Use prepareStatement().");
+        return Unsupported.because("Stored procedures are not supported. Use prepareStatement().");
     }
 
     @Override
@@ -74,7 +74,7 @@ public abstract class PlainConnection implements Connection {
     @Override
     public void setTypeMap(@Nullable Map<String, Class<?>> types) throws SQLException {
         if (types != null && !types.isEmpty()) {
-            throw Unsupported.because("SQLite has no user-defined types. Leave the map empty.");
+            throw Unsupported.because("User-defined types are not supported. Pass an empty type map.");
         }
     }
 
@@ -95,17 +95,17 @@ public abstract class PlainConnection implements Connection {
 
     @Override
     public SQLXML createSQLXML() throws SQLException {
-        throw Unsupported.because("SQLite has no XML. Use a String.");
+        throw Unsupported.because("SQLXML is not supported. Use a String.");
     }
 
     @Override
     public Array createArrayOf(String type, Object[] elements) throws SQLException {
-        throw Unsupported.because("SQLite has no arrays. Pass JSON, and use json_each() in the query.");
+        throw Unsupported.because("SQL arrays are not supported. Pass a JSON array and use json_each() in the query.");
     }
 
     @Override
     public Struct createStruct(String type, Object[] attributes) throws SQLException {
-        throw Unsupported.because("SQLite has no user-defined types.");
+        throw Unsupported.because("User-defined types are not supported.");
     }
 
     @Override

@@ -80,7 +80,7 @@ public abstract class PlainStatement implements Statement {
     @Override
     public void setFetchDirection(int direction) throws SQLException {
         if (direction < ResultSet.FETCH_FORWARD || direction > ResultSet.FETCH_UNKNOWN) {
-            throw new SQLException(direction + " is not a fetch direction.", "22023");
+            throw new SQLException("Invalid fetch direction: " + direction + ".", "22023");
         }
     }
 
@@ -93,13 +93,13 @@ public abstract class PlainStatement implements Statement {
     @Override
     public void setMaxFieldSize(int length) throws SQLException {
         if (length != 0) {
-            throw Unsupported.because("Values always come whole. Use substr() in the query.");
+            throw Unsupported.because("A maximum field size is not supported. Use substr() in the query.");
         }
     }
 
     @Override
     public void setCursorName(String name) throws SQLException {
-        throw Unsupported.because("SQLite has no named cursors. Use the primary key in an UPDATE.");
+        throw Unsupported.because("Named cursors are not supported. Use the primary key in an UPDATE.");
     }
 
     @Override

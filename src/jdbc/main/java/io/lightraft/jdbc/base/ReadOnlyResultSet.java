@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
 abstract class ReadOnlyResultSet implements ResultSet {
 
     private static SQLException readOnly() {
-        return Unsupported.because("Results can only be read. Send an UPDATE, INSERT or DELETE instead.");
+        return Unsupported.because("Updatable result sets are not supported. Use an UPDATE, INSERT or DELETE instead.");
     }
 
     @Override
     public @Nullable Array getArray(int column) throws SQLException {
-        throw Unsupported.because("SQLite has no arrays. json_each() turns a JSON array into rows.");
+        throw Unsupported.because("SQL arrays are not supported. json_each() turns a JSON array into rows.");
     }
 
     @Override
     public @Nullable Ref getRef(int column) throws SQLException {
-        throw Unsupported.because("SQLite has no REF.");
+        throw Unsupported.because("The REF type is not supported.");
     }
 
     @Override
@@ -42,12 +42,12 @@ abstract class ReadOnlyResultSet implements ResultSet {
 
     @Override
     public @Nullable SQLXML getSQLXML(int column) throws SQLException {
-        throw Unsupported.because("SQLite has no XML. Read it as a String.");
+        throw Unsupported.because("SQLXML is not supported. Read the value as a String.");
     }
 
     @Override
     public @Nullable String getCursorName() throws SQLException {
-        throw Unsupported.because("SQLite has no named cursors. Use the primary key in an UPDATE.");
+        throw Unsupported.because("Named cursors are not supported. Use the primary key in an UPDATE.");
     }
 
     @Override

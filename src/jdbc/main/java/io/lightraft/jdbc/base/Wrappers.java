@@ -11,7 +11,6 @@ public final class Wrappers {
         if (type.isInstance(object)) {
             return type.cast(object);
         }
-        throw new SQLException("This is not a " + type.getName() + ", but a "
-                + object.getClass().getName() + ".");
+        throw new SQLException("Cannot unwrap " + object.getClass().getName() + " to " + type.getName() + ".");
     }
 }

@@ -8,7 +8,7 @@ import javax.net.ssl.SSLException;
 /** Explains why a node can't be reached, and what to change in the URL. */
 final class Advice {
 
-    static final String PORT = "The URL needs the port that lightraft.toml calls httpBindPort";
+    static final String PORT = "Check that the URL uses the node's httpBindPort from lightraft.toml";
 
     private Advice() {}
 
@@ -16,13 +16,13 @@ final class Advice {
         if (!(e instanceof SSLException)) {
             return String.valueOf(e.getMessage());
         } else if (has(e, CertPathBuilderException.class)) {
-            return "the issuer of the node's certificate is not trusted. Add ca=FILE to the URL, a PEM file with the"
-                    + " issuer's certificate";
+            return "the issuer of the node's certificate is not trusted. Add ca=FILE to the URL, where FILE is a PEM file"
+                    + " with the issuer's certificate";
         } else if (has(e, CertificateException.class)) {
             return "the node's certificate is not valid: " + e.getMessage()
-                    + ". It has to name the host that the URL names";
+                    + ". The certificate must match the host name in the URL";
         }
-        return e.getMessage() + ". Does the port speak TLS? If not, leave tls and ca out of the URL";
+        return e.getMessage() + ". If the node doesn't use TLS, remove tls and ca from the URL";
     }
 
     private static boolean has(Throwable e, Class<? extends Throwable> type) {

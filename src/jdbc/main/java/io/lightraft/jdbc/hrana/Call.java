@@ -76,8 +76,8 @@ public final class Call {
         } else if (isCancelled()) {
             return new NodeException(Reason.CANCELLED, "cancelled", e);
         } else if (deadline.hasPassed()) {
-            return new NodeException(Reason.TIMED_OUT, "no answer in time", e);
+            return new NodeException(Reason.TIMED_OUT, "timed out waiting for the response", e);
         }
-        return new NodeException(Reason.BROKEN, "no answer from the node: " + e.getMessage(), e);
+        return new NodeException(Reason.BROKEN, "no response from the node: " + e.getMessage(), e);
     }
 }

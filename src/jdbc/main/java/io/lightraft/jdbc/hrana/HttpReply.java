@@ -47,7 +47,10 @@ final class HttpReply extends ReplyReader {
         }
         if (type.equals("error")) {
             ServerError all = error;
-            throw new RefusedException(all == null ? new ServerError("no reason was given", "", null) : all);
+            throw new RefusedException(
+                    all == null
+                            ? new ServerError("the node rejected the request without giving a reason", "", null)
+                            : all);
         }
         return type.equals("step_begin") ? Part.BEGIN : type.equals("step_error") ? Part.FAILURE : Part.OTHER;
     }

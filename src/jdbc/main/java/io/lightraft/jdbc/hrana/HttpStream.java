@@ -28,7 +28,7 @@ final class HttpStream implements HranaStream {
     private static final String AFTER_COMMIT = ".committed";
 
     private static final String NO_LOGIN =
-            "the cluster wants a login: add user=NAME&password=PASSWORD or token=TOKEN to the URL, or set them as properties.";
+            "authentication required: add user=NAME&password=PASSWORD or token=TOKEN to the URL, or set them as properties.";
 
     private final ClusterAddress cluster;
     private final Nodes nodes;
@@ -262,7 +262,7 @@ final class HttpStream implements HranaStream {
             baton = body == null ? null : (String) body.get("baton");
             return body != null && body.get("results") instanceof List<?> results ? results : List.of();
         } catch (ClassCastException e) {
-            throw failure(new IOException("this answer is not from Lightraft"), call);
+            throw failure(new IOException("invalid response: the server is not a Lightraft node"), call);
         } catch (IOException e) {
             throw failure(e, call);
         }
@@ -327,7 +327,7 @@ final class HttpStream implements HranaStream {
         } catch (IOException e) {
             // The body is plain text, not JSON.
         }
-        String message = "the node answers " + status + ": " + text;
+        String message = "the node returned HTTP " + status + ": " + text;
         return status >= SERVER_ERROR
                 ? new NodeException(Reason.BROKEN, message, null)
                 : new RefusedException(new ServerError(message, "HTTP_" + status, null));

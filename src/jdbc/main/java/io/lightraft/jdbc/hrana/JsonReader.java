@@ -64,7 +64,7 @@ final class JsonReader {
 
     private char next() throws IOException {
         if (at == end && !fill()) {
-            throw new EOFException("the answer ends too early");
+            throw new EOFException("unexpected end of the response");
         }
         return (char) (buffer[at++] & 0xFF);
     }
@@ -79,9 +79,9 @@ final class JsonReader {
     private IOException wrong(String wanted) throws IOException {
         int found = peek();
         return found < 0
-                ? new EOFException("the answer ends too early")
+                ? new EOFException("unexpected end of the response")
                 : new IOException(
-                        "this answer is not from Lightraft: '" + (char) found + "' where " + wanted + " should be");
+                        "invalid JSON in the response: expected " + wanted + " but found '" + (char) found + "'");
     }
 
     void beginObject() throws IOException {
@@ -202,7 +202,7 @@ final class JsonReader {
 
     private void enter() throws IOException {
         if (++depth > MAX_DEPTH) {
-            throw new IOException("this answer is not from Lightraft: it is nested too deep");
+            throw new IOException("invalid JSON in the response: nested too deeply");
         }
     }
 

@@ -30,6 +30,6 @@ final class LineInput extends BufferedInputStream {
                 return line.trim();
             }
         }
-        throw new EOFException("the node hung up");
+        throw new EOFException("the node closed the connection");
     }
 }

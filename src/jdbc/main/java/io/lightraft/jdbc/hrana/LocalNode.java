@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface LocalNode {
 
     /** The reason that is given for whatever fails because the node is stopped. */
-    String NOT_RUNNING = "the node of this application does not run";
+    String NOT_RUNNING = "the embedded Lightraft node is not running";
 
     /**
      * Waits until the node is ready. Costs next to nothing if it already is.

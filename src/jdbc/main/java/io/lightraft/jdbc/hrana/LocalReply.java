@@ -69,7 +69,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
         collected.add(values);
         bytes += bytesOf(values);
         if (cutOff) {
-            throw new IOException("the program wants no more rows");
+            throw new IOException("the result set was closed");
         } else if (bytes > BATCH_BYTES && !whole) {
             handOver();
         }
@@ -101,7 +101,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
         writer = Thread.currentThread();
         while (ready != null) {
             if (cutOff) {
-                throw new IOException("the program wants no more rows");
+                throw new IOException("the result set was closed");
             }
             LockSupport.park(this);
         }
@@ -154,7 +154,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
                 if (taken != null) {
                     return taken;
                 } else if (cutOff || deadline.hasPassed()) {
-                    throw new IOException(cutOff ? "the session was closed" : "no answer in time");
+                    throw new IOException(cutOff ? "the session was closed" : "timed out waiting for the response");
                 }
                 LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(deadline.remainingMillis()));
                 interrupted |= Thread.interrupted();
@@ -203,7 +203,9 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
         } else if (part instanceof Failed failed) {
             error = failed.error;
         } else if (part instanceof End end) {
-            throw end.refusal == null ? new IOException("the answer broke off") : new RefusedException(end.refusal);
+            throw end.refusal == null
+                    ? new IOException("unexpected end of the response")
+                    : new RefusedException(end.refusal);
         }
         return null;
     }

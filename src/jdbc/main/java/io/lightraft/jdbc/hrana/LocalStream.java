@@ -120,7 +120,7 @@ final class LocalStream implements HranaStream {
             try {
                 now.end().get(call.deadline().remainingMillis(), TimeUnit.MILLISECONDS);
             } catch (ExecutionException | TimeoutException e) {
-                throw new IOException("the node has not ended the session yet", e);
+                throw new IOException("the session did not close in time", e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -107,7 +107,7 @@ final class NodeSocket implements Closeable {
         try {
             encrypted.startHandshake();
         } catch (SocketTimeoutException e) {
-            throw new SSLException("no answer to the beginning of TLS", e); // a non-TLS port may wait for a whole line
+            throw new SSLException("the TLS handshake timed out", e); // a non-TLS port may wait for a whole line
         }
     }
 
@@ -169,7 +169,7 @@ final class NodeSocket implements Closeable {
             try {
                 return answer(); // the node may have refused the rest of the request and said why
             } catch (IOException silent) {
-                throw new NodeException(Reason.NOT_SENT, "the node hung up: " + e.getMessage(), e);
+                throw new NodeException(Reason.NOT_SENT, "the node closed the connection: " + e.getMessage(), e);
             }
         }
         deadline = newDeadline;
@@ -209,7 +209,7 @@ final class NodeSocket implements Closeable {
         String status = in.line();
         giveUp = null;
         if (!STATUS_LINE.matcher(status).lookingAt()) {
-            throw new IOException(node + " doesn't speak HTTP. " + Advice.PORT);
+            throw new IOException(node + " did not send an HTTP response. " + Advice.PORT);
         }
         boolean chunked = false;
         boolean closes = status.startsWith("HTTP/1.0");
@@ -251,7 +251,7 @@ final class NodeSocket implements Closeable {
             other.get("/readyz?noleader", Deadline.in(Math.min(cluster.connectMillis(), POLL_MILLIS)))
                     .text();
         } catch (IOException e) {
-            throw new IOException(node + " gives no sign of life any more", e);
+            throw new IOException(node + " stopped responding", e);
         }
     }
 
@@ -280,7 +280,7 @@ final class NodeSocket implements Closeable {
                     if (deadline.hasPassed()) {
                         throw e;
                     } else if (giveUp != null && giveUp.getAsBoolean()) {
-                        throw new IOException(node + " does not respond, and another node has become the leader", e);
+                        throw new IOException(node + " is not responding, and another node has become the leader", e);
                     } else if (checks % (POLL_MILLIS / CHECK_MILLIS) == 0) {
                         probe();
                     }
@@ -330,7 +330,7 @@ final class NodeSocket implements Closeable {
                 markDone(); // a body without a length ends when the node hangs up
                 return -1;
             } else if (count < 0) {
-                throw new EOFException("the node hung up in the middle of its answer");
+                throw new EOFException("the node closed the connection before the end of its response");
             }
             left -= count;
             if (left == 0 && !chunked) {

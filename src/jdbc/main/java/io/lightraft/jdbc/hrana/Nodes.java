@@ -68,8 +68,8 @@ final class Nodes {
             if (!anybody || deadline.hasPassed()) {
                 throw new NodeException(
                         Reason.NOT_SENT,
-                        "no node can be reached of " + cluster + ": "
-                                + (last == null ? "unknown hosts" : Advice.on(last)),
+                        "cannot reach any node in " + cluster + ": "
+                                + (last == null ? "no host name could be resolved" : Advice.on(last)),
                         last);
             }
             pause(Math.min(pause, deadline.remainingMillis()));
@@ -86,10 +86,10 @@ final class Nodes {
             if (answer.status() == SERVICE_UNAVAILABLE) {
                 throw new NodeNotReadyException(node + " is not ready: " + text.replace('\n', ' '));
             } else if (!answer.isOk()) {
-                throw new IOException(node + " answers " + answer.status()
+                throw new IOException(node + " returned HTTP " + answer.status()
                         + (text.contains("TLS")
-                                ? ": it wants TLS. Add tls=true or ca=FILE to the URL"
-                                : " to /readyz. " + Advice.PORT));
+                                ? ": TLS is required. Add tls=true or ca=FILE to the URL"
+                                : " for /readyz. " + Advice.PORT));
             }
             failedNanos.remove(node);
             return socket;
@@ -114,7 +114,7 @@ final class Nodes {
             Thread.sleep(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NodeException(Reason.NOT_SENT, "interrupted while looking for a node", e);
+            throw new NodeException(Reason.NOT_SENT, "interrupted while connecting to a node", e);
         }
     }
 

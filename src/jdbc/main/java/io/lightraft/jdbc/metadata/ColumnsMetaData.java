@@ -50,7 +50,8 @@ public final class ColumnsMetaData implements ResultSetMetaData {
 
     private Column column(int column) throws SQLException {
         if (column < 1 || column > columns.size()) {
-            throw new SQLException("There is no column " + column + ", only 1 to " + columns.size() + ".", "07009");
+            throw new SQLException(
+                    "Column index " + column + " is out of range (1 to " + columns.size() + ").", "07009");
         }
         return columns.get(column - 1);
     }

@@ -44,7 +44,7 @@ public final class ParametersMetaData implements ParameterMetaData {
             throw new SQLException(
                     count == 0
                             ? "The statement has no parameters."
-                            : "There is no parameter " + parameter + ", only 1 to " + count + ".",
+                            : "Parameter index " + parameter + " is out of range (1 to " + count + ").",
                     "07009");
         }
     }

@@ -41,7 +41,7 @@ public final class Escapes {
             case "FN" -> tokens.replace(open, close, function(tokens, open + 2, close));
             case "OJ" -> tokens.replace(open, close, tokens.output(new Range(open + 2, close - 1)));
             case "ESCAPE", "LIMIT" -> tokens.replace(open, close, tokens.output(new Range(open + 1, close - 1)));
-            case "CALL", "?" -> throw Unsupported.because("SQLite has no stored procedures.");
+            case "CALL", "?" -> throw Unsupported.because("Stored procedures are not supported.");
             default -> throw invalid(tokens, open, close);
         }
     }

@@ -166,7 +166,7 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
         } catch (DateTimeException e) {
             // reported below
         }
-        throw new SQLDataException("'" + text + "' is not a date or time.", "22007");
+        throw new SQLDataException("'" + text + "' is not a valid date or time.", "22007");
     }
 
     public @Nullable Timestamp timestamp(@Nullable Object value, @Nullable Calendar calendar) throws SQLException {

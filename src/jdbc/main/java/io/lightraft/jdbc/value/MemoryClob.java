@@ -37,7 +37,7 @@ public final class MemoryClob implements NClob {
 
     private static int checked(int length) throws SQLException {
         if (length < 0) {
-            throw new SQLDataException("A length can't be negative.", "22011");
+            throw new SQLDataException("The length cannot be negative.", "22011");
         }
         return length;
     }

@@ -54,8 +54,8 @@ public final class Parameters {
     private static String other(Object value) throws SQLException {
         if (value.getClass().isArray() || value instanceof Collection || value instanceof Map) {
             throw new SQLDataException(
-                    "SQLite has no type for " + value.getClass().getSimpleName()
-                            + ". Pass a parameter for each value, or a text such as JSON.",
+                    "Unsupported parameter type: " + value.getClass().getSimpleName()
+                            + ". Use one parameter for each value, or pass a JSON string.",
                     "22018");
         }
         return value.toString();
@@ -66,7 +66,7 @@ public final class Parameters {
         try {
             return stream.readNBytes((int) Math.min(length, Integer.MAX_VALUE));
         } catch (IOException e) {
-            throw new SQLDataException("The stream of a parameter can't be read: " + e.getMessage(), "22000", e);
+            throw new SQLDataException("Cannot read the parameter's InputStream: " + e.getMessage(), "22000", e);
         }
     }
 
@@ -84,7 +84,7 @@ public final class Parameters {
             }
             return text.toString();
         } catch (IOException e) {
-            throw new SQLDataException("The reader of a parameter can't be read: " + e.getMessage(), "22000", e);
+            throw new SQLDataException("Cannot read the parameter's Reader: " + e.getMessage(), "22000", e);
         }
     }
 }

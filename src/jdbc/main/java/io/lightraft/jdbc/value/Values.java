@@ -105,8 +105,8 @@ public final class Values {
         BigInteger whole = whole(value);
         if (whole.compareTo(BigInteger.valueOf(min)) < 0 || whole.compareTo(BigInteger.valueOf(max)) > 0) {
             throw new SQLDataException(
-                    text(value == null ? "" : value) + " is not between " + min + " and " + max
-                            + ". Read it as a larger type, such as long or BigDecimal.",
+                    text(value == null ? "" : value) + " is out of range (" + min + " to " + max
+                            + "). Read it as a larger type, such as long or BigDecimal.",
                     "22003");
         }
         return whole.longValue();
@@ -144,7 +144,7 @@ public final class Values {
         try {
             return UUID.fromString(text(value));
         } catch (IllegalArgumentException e) {
-            throw new SQLDataException("'" + text(value) + "' is not a UUID.", "22018", e);
+            throw new SQLDataException("'" + text(value) + "' is not a valid UUID.", "22018", e);
         }
     }
 }
