@@ -475,7 +475,7 @@ class JdbcTests {
             }
         });
         query.start();
-        while (!Arrays.toString(query.getStackTrace()).contains("jdbc.hrana.")) {
+        while (!Arrays.toString(query.getStackTrace()).contains("Sender.send")) {
             Thread.onSpinWait(); // until the request is under way
         }
         connection.abort(Runnable::run);

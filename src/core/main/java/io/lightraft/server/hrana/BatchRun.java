@@ -31,15 +31,27 @@ final class BatchRun implements Condition.Progress {
 
     private final ClientStream stream;
     private final Session session;
-    private final List<Batch.Step> steps;
+    private final List<BatchStep> steps;
     private final StepSink sink;
     private final BitSet succeeded = new BitSet();
 
     BatchRun(ClientStream stream, Batch batch, StepSink sink) {
+        this(
+                stream,
+                batch.steps().stream()
+                        .map(step -> new BatchStep(
+                                step.condition(),
+                                () -> stream.given(step.stmt()),
+                                step.stmt().wantsRows()))
+                        .toList(),
+                sink);
+    }
+
+    BatchRun(ClientStream stream, List<BatchStep> steps, StepSink sink) {
+        this.steps = steps;
         this.stream = stream;
         this.sink = sink;
         session = stream.session;
-        steps = batch.steps();
     }
 
     @Override
@@ -64,7 +76,7 @@ final class BatchRun implements Condition.Progress {
     private final class QueuedStep implements QueuedStatement {
 
         private final int index;
-        private final Batch.Step step;
+        private final BatchStep step;
         private @Nullable ParsedStatement parsed;
 
         QueuedStep(int index) {
@@ -75,14 +87,14 @@ final class BatchRun implements Condition.Progress {
         @Override
         public ParsedStatement parsed() {
             if (parsed == null) {
-                parsed = stream.statement(step.stmt());
+                parsed = ClientStream.parse(given());
             }
             return parsed;
         }
 
         @Override
         public Statement given() {
-            return stream.given(step.stmt());
+            return step.statement().get();
         }
 
         @Override
@@ -121,7 +133,7 @@ final class BatchRun implements Condition.Progress {
 
         @Override
         public void row(@Nullable Object[] values) throws IOException {
-            if (step.stmt().wantsRows()) {
+            if (step.wantsRows()) {
                 sink.row(values);
             }
         }

@@ -1,6 +1,5 @@
 package io.lightraft.server.hrana;
 
-import io.lightraft.server.hrana.request.Batch;
 import io.lightraft.server.hrana.request.Stmt;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
@@ -82,10 +81,11 @@ public final class ClientStream {
      * @param key the idempotency key, by which a repeated write is recognized; null for none
      * @throws IOException if the sink throws it; the stream has to be ended then
      */
-    public void run(Batch batch, ReadOptions reading, @Nullable String key, StepSink sink) throws IOException {
+    public void run(List<BatchStep> steps, ReadOptions reading, @Nullable String key, StepSink sink)
+            throws IOException {
         options = new RequestOptions(reading, true);
         session.useKey(key);
-        new BatchRun(this, batch, sink).runSteps();
+        new BatchRun(this, steps, sink).runSteps();
     }
 
     /** Describes a statement's parameters and columns, without running it. Failures are thrown; see {@link #error}. */
@@ -148,7 +148,7 @@ public final class ClientStream {
      *
      * @throws HranaException unless there is either a text or the id of a stored text
      */
-    String text(@Nullable String sql, @Nullable Integer id) {
+    public String text(@Nullable String sql, @Nullable Integer id) {
         if (expiredError != null) {
             throw expiredError;
         }
@@ -167,10 +167,9 @@ public final class ClientStream {
     /**
      * Parses a client's statement, and attaches its values.
      *
-     * @throws HranaException unless it is exactly one statement, with values that can be bound
+     * @throws HranaException unless it is exactly one statement
      */
-    ParsedStatement statement(Stmt stmt) {
-        Statement given = given(stmt);
+    static ParsedStatement parse(Statement given) {
         ParsedStatement parsed = single(given.sql());
         return new ParsedStatement(
                 new Statement(parsed.text().sql(), given.positional(), given.named()), parsed.text());

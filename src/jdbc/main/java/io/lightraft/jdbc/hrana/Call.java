@@ -32,7 +32,7 @@ public final class Call {
     }
 
     /** Returns a deadline a little after the node's. If the node reports the timeout itself, the stream survives. */
-    Deadline answerDeadline() {
+    public Deadline answerDeadline() {
         return deadline.plus(GRACE_MILLIS);
     }
 
@@ -53,14 +53,14 @@ public final class Call {
     }
 
     /** Records which connection works on this call from now on. Throws if the call is already cancelled. */
-    void runsOn(Closeable newConnection) throws NodeException {
+    public void runsOn(Closeable newConnection) throws NodeException {
         if (connection.getAndUpdate(now -> now == CANCELLED ? now : newConnection) == CANCELLED) {
             throw new NodeException(Reason.CANCELLED, "cancelled", null);
         }
     }
 
     /** Records that the answer is complete. Cancelling leaves the connection open, until {@link #runsOn} follows. */
-    void markAnswered() {
+    public void markAnswered() {
         cancelling.lock();
         try {
             connection.getAndUpdate(now -> now == CANCELLED ? now : NOTHING);
@@ -70,7 +70,7 @@ public final class Call {
     }
 
     /** Explains why a request that was sent got no answer: it was cancelled, it timed out, or the connection broke. */
-    NodeException failure(IOException e) {
+    public NodeException failure(IOException e) {
         if (e instanceof NodeException known) {
             return known;
         } else if (isCancelled()) {

@@ -25,7 +25,7 @@ final class HttpReply extends ReplyReader {
     }
 
     @Override
-    Part readPart() throws IOException {
+    protected Part readPart() throws IOException {
         if (!json.hasMore()) {
             return Part.END_OF_REPLY;
         }
@@ -65,8 +65,7 @@ final class HttpReply extends ReplyReader {
     }
 
     @Override
-    @Nullable
-    Object @Nullable [] readRow() throws IOException {
+    protected @Nullable Object @Nullable [] readRow() throws IOException {
         json.beginObject();
         @Nullable Object @Nullable [] row = null;
         for (String name = json.nextName(); name != null; name = json.nextName()) {
@@ -124,7 +123,7 @@ final class HttpReply extends ReplyReader {
     }
 
     @Override
-    IOException failure(IOException e) {
+    protected IOException failure(IOException e) {
         return stream.failure(e, call);
     }
 

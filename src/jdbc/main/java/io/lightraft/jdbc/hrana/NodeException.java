@@ -19,7 +19,7 @@ public final class NodeException extends IOException {
 
     private final Reason reason;
 
-    NodeException(Reason reason, String message, @Nullable Throwable cause) {
+    public NodeException(Reason reason, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
     }

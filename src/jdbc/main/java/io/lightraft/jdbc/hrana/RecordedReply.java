@@ -50,7 +50,7 @@ public final class RecordedReply extends ReplyReader {
     }
 
     @Override
-    Part readPart() {
+    protected Part readPart() {
         Recorded next = steps.poll();
         if (next == null) {
             return Part.END_OF_REPLY;
@@ -63,8 +63,7 @@ public final class RecordedReply extends ReplyReader {
     }
 
     @Override
-    @Nullable
-    Object @Nullable [] readRow() {
+    protected @Nullable Object @Nullable [] readRow() {
         Recorded now = Objects.requireNonNull(current);
         if (now.rows.hasNext()) {
             return now.rows.next();
@@ -76,7 +75,7 @@ public final class RecordedReply extends ReplyReader {
     }
 
     @Override
-    IOException failure(IOException e) {
+    protected IOException failure(IOException e) {
         return e;
     }
 

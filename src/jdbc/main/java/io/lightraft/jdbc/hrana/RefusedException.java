@@ -9,7 +9,7 @@ public final class RefusedException extends IOException {
 
     private final ServerError error;
 
-    RefusedException(ServerError error) {
+    public RefusedException(ServerError error) {
         super(error.message());
         this.error = error;
     }

@@ -26,18 +26,16 @@ public abstract class ReplyReader {
     private boolean inStep;
     private boolean ended;
 
-    int step = -1;
-    List<Column> columns = List.of();
+    protected int step = -1;
+    protected List<Column> columns = List.of();
 
-    @Nullable
-    ServerError error;
+    protected @Nullable ServerError error;
 
-    long changedRows;
+    protected long changedRows;
 
-    @Nullable
-    Long insertedRowid;
+    protected @Nullable Long insertedRowid;
 
-    ReplyReader(HranaStream stream, Call call) {
+    protected ReplyReader(HranaStream stream, Call call) {
         this.stream = stream;
         this.call = call;
     }
@@ -53,7 +51,7 @@ public abstract class ReplyReader {
     }
 
     /** The kinds of parts that a reply has between the rows of its steps. */
-    enum Part {
+    protected enum Part {
         /** A step begins with its columns. Rows may follow. */
         BEGIN,
         /** A step failed before it produced columns. */
@@ -64,13 +62,13 @@ public abstract class ReplyReader {
     }
 
     /** Reads the next part between steps, and stores its content in this reply's fields. */
-    abstract Part readPart() throws IOException;
+    protected abstract Part readPart() throws IOException;
 
     /** Reads the next row of the step. At the end of the step, stores its outcome and returns null. */
-    abstract @Nullable Object @Nullable [] readRow() throws IOException;
+    protected abstract @Nullable Object @Nullable [] readRow() throws IOException;
 
     /** Gives up the stream because the answer broke off, and returns the exception to throw. */
-    abstract IOException failure(IOException e);
+    protected abstract IOException failure(IOException e);
 
     /**
      * Moves to the next statement that ran, or returns false at the end. Skips statements whose condition was false.

@@ -35,11 +35,6 @@ public record Value(
         return new Value(type, plain, null);
     }
 
-    /** Converts a Java value: a Long, Double, String, byte[] or null. */
-    public static Value ofProgram(@Nullable Object plain) {
-        return plain instanceof byte[] ? new Value("blob", plain, null) : of(plain);
-    }
-
     /**
      * Returns the value for SQLite: a Long, Double, String, byte[] or null.
      *
@@ -63,8 +58,6 @@ public record Value(
             return number.doubleValue();
         } else if ("text".equals(type) && value instanceof String text) {
             return text;
-        } else if (value instanceof byte[] blob) {
-            return blob;
         } else if ("blob".equals(type) && base64 != null) {
             return Base64.getDecoder().decode(base64);
         }

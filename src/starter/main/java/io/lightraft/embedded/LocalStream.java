@@ -1,8 +1,22 @@
-package io.lightraft.jdbc.hrana;
+package io.lightraft.embedded;
 
+import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Column;
+import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.hrana.HranaStream;
+import io.lightraft.jdbc.hrana.LocalNode;
+import io.lightraft.jdbc.hrana.NodeException;
 import io.lightraft.jdbc.hrana.NodeException.Reason;
+import io.lightraft.jdbc.hrana.RefusedException;
+import io.lightraft.jdbc.hrana.ReplyReader;
+import io.lightraft.jdbc.hrana.ServerError;
+import io.lightraft.jdbc.hrana.Step;
+import io.lightraft.sql.api.ReadLevel;
+import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -14,16 +28,16 @@ final class LocalStream implements HranaStream {
     /** How long migrations wait for a leader. They don't retry, so a failure keeps the application from starting. */
     private static final long MIGRATION_NO_LEADER_TIMEOUT_MILLIS = 60_000;
 
-    private final LocalNode node;
-    private final String level;
-    private volatile LocalNode.@Nullable Session session;
+    private final EmbeddedDriverNode node;
+    private final ReadLevel level;
+    private volatile @Nullable LocalSession session;
     private volatile @Nullable LocalReply reply;
     private boolean ready;
     private boolean left;
 
-    LocalStream(LocalNode node, String level) {
+    LocalStream(EmbeddedDriverNode node, String level) {
         this.node = node;
-        this.level = level;
+        this.level = ReadLevel.valueOf(level.toUpperCase(Locale.ROOT));
     }
 
     @Override
@@ -55,8 +69,8 @@ final class LocalStream implements HranaStream {
         call.markAnswered();
     }
 
-    private LocalNode.Session session() throws NodeException {
-        LocalNode.Session now = session;
+    private LocalSession session() throws NodeException {
+        LocalSession now = session;
         if (now == null) {
             now = node.open();
             session = now;
@@ -70,9 +84,9 @@ final class LocalStream implements HranaStream {
 
     @Override
     public ReplyReader run(List<Step> steps, boolean whole, @Nullable String key, Call call) throws IOException {
-        LocalNode.Session now = session();
+        LocalSession now = session();
         LocalReply answer = begin(call, whole);
-        now.run(steps, level, timeoutMillis(call), key, answer);
+        now.run(steps, reading(call), key, answer);
         answer.awaitBegin();
         return answer;
     }
@@ -86,15 +100,18 @@ final class LocalStream implements HranaStream {
         return answer;
     }
 
-    private static long timeoutMillis(Call call) {
-        return call.deadline().isNone() ? 0 : Math.max(1, call.deadline().remainingMillis());
+    private ReadOptions reading(Call call) {
+        Deadline deadline = call.deadline();
+        return deadline.isNone()
+                ? new ReadOptions(level, null, ReadOptions.DEFAULT.timeout(), false)
+                : new ReadOptions(level, null, Duration.ofMillis(Math.max(1, deadline.remainingMillis())), true);
     }
 
     @Override
     public List<Column> describe(String sql, Call call) throws IOException {
-        LocalNode.Session now = session();
+        LocalSession now = session();
         LocalReply answer = begin(call, true);
-        now.describe(sql, level, timeoutMillis(call), answer);
+        now.describe(sql, reading(call), answer);
         answer.nextStep();
         ServerError error = answer.error();
         List<Column> columns = answer.columns();
@@ -114,7 +131,7 @@ final class LocalStream implements HranaStream {
 
     @Override
     public void end(Call call) throws IOException {
-        LocalNode.Session now = session;
+        LocalSession now = session;
         session = null;
         if (now != null) {
             try {
@@ -135,7 +152,7 @@ final class LocalStream implements HranaStream {
 
     private void cancel() {
         LocalReply running = reply;
-        LocalNode.Session now = session;
+        LocalSession now = session;
         if (running != null) {
             running.cutOff();
         }
@@ -154,7 +171,7 @@ final class LocalStream implements HranaStream {
     @Override
     public void close() {
         cancel();
-        LocalNode.Session now = session;
+        LocalSession now = session;
         session = null;
         if (now != null) {
             now.end();

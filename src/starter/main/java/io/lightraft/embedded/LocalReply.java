@@ -1,5 +1,13 @@
-package io.lightraft.jdbc.hrana;
+package io.lightraft.embedded;
 
+import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Column;
+import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.hrana.RefusedException;
+import io.lightraft.jdbc.hrana.ReplyReader;
+import io.lightraft.jdbc.hrana.ServerError;
+import io.lightraft.server.hrana.HranaError;
+import io.lightraft.server.hrana.StepSink;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The reply of a node in this process. The node's thread hands the rows over in batches, and waits until the program
  * has taken the previous batch.
  */
-final class LocalReply extends ReplyReader implements LocalNode.Sink {
+final class LocalReply extends ReplyReader implements StepSink {
 
     private static final long BATCH_BYTES = 64 << 10;
 
@@ -60,8 +68,12 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
     }
 
     @Override
-    public void columns(int step, List<Column> columns) {
-        collected.add(new Begin(step, columns));
+    public void columns(int step, List<io.lightraft.sql.command.Column> columns) {
+        collected.add(new Begin(
+                step,
+                columns.stream()
+                        .map(column -> new Column(column.name(), column.declaredType(), column.table()))
+                        .toList()));
     }
 
     @Override
@@ -81,15 +93,19 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
     }
 
     @Override
-    public void failed(int step, ServerError error) {
+    public void failed(int step, HranaError error) {
         // The node calls every interrupt a timeout, and its answer may overtake the cut that a cancel makes.
-        boolean cancelled = call.isCancelled() && error.is(ServerError.CANCELLED.code());
-        collected.add(new Failed(step, cancelled ? ServerError.CANCELLED : error));
+        boolean cancelled = call.isCancelled() && error.code().equals(ServerError.CANCELLED.code());
+        collected.add(new Failed(step, cancelled ? ServerError.CANCELLED : convert(error)));
     }
 
-    @Override
-    public void end(@Nullable ServerError refusal) {
-        collected.add(new End(refusal));
+    private static ServerError convert(HranaError error) {
+        return new ServerError(error.message(), error.code(), error.extendedCode());
+    }
+
+    /** @param refusal why the whole request was refused, or null for a normal end */
+    void end(@Nullable HranaError refusal) {
+        collected.add(new End(refusal == null ? null : convert(refusal)));
         try {
             handOver();
         } catch (IOException e) {
@@ -175,7 +191,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
     }
 
     @Override
-    Part readPart() throws IOException {
+    protected Part readPart() throws IOException {
         Object part = next();
         if (part instanceof Begin begin) {
             step = begin.step;
@@ -192,8 +208,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
     }
 
     @Override
-    @Nullable
-    Object @Nullable [] readRow() throws IOException {
+    protected @Nullable Object @Nullable [] readRow() throws IOException {
         Object part = next();
         if (part instanceof Object[] row) {
             return row;
@@ -211,7 +226,7 @@ final class LocalReply extends ReplyReader implements LocalNode.Sink {
     }
 
     @Override
-    IOException failure(IOException e) {
+    protected IOException failure(IOException e) {
         return stream.failure(e, call);
     }
 
