@@ -1,6 +1,7 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
@@ -10,77 +11,109 @@ import java.io.IOException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Runs a JDBC batch. Outside a transaction, a batch of writes is applied completely or not at all. A very large batch
- * is split into several requests.
- */
+/** Runs several statements in as few requests as possible, up to the first that fails. For one use. */
 final class Batch {
 
     /** The size at which a batch is split into several requests. Well below what a node accepts. */
     private static final long MAX_CHARS = 8 << 20;
 
     private final DriverSession session;
+    private final Transaction transaction;
     private final List<BoundStatement> statements;
+    private final List<SqlKind> kinds;
     private final Call call;
+
+    /** The outcomes of the statements that have succeeded, in order. */
     private final List<Outcome> outcomes = new ArrayList<>();
+
+    private @Nullable ServerError failure;
+
+    /** The SQL that the node has stored under the id 0, so that later requests don't repeat it for each row. */
+    private @Nullable String stored;
 
     Batch(DriverSession session, List<BoundStatement> statements, Call call) {
         this.session = session;
         this.statements = statements;
         this.call = call;
+        transaction = session.transaction;
+        kinds = statements.stream()
+                .map(statement -> SqlKind.of(statement.sql()))
+                .toList();
     }
 
-    /** Runs the batch and returns the outcome of each statement. */
-    List<Outcome> run() throws SQLException {
+    /** Runs the statements of one SQL string. Outside a transaction, each commits by itself. */
+    List<Outcome> runScript() throws SQLException {
         session.enter();
         try {
-            return runLocked();
+            boolean reads = kinds.stream().allMatch(kind -> kind == SqlKind.READ);
+            SqlKind change = Stream.of(SqlKind.CONTROL, SqlKind.SAVEPOINT)
+                    .filter(kind -> kinds.contains(kind) && transaction.isChangedBy(kind))
+                    .findFirst()
+                    .orElse(null);
+            boolean begins = !session.isAutoCommit() && !transaction.isOpen() && change != SqlKind.CONTROL;
+            if (session.isReadOnly() && session.isAutoCommit() && !reads) {
+                throw new SQLException(
+                        "A read-only connection runs several statements in one string only if all are queries.",
+                        "25006");
+            }
+            SqlKind access = reads ? SqlKind.READ : SqlKind.WRITE;
+            session.beforeStatement(access);
+            List<String> texts = statements.stream().map(BoundStatement::sql).toList();
+            texts.stream()
+                    .filter(sql -> SqlKind.firstWord(sql).matches("BEGIN|SAVEPOINT"))
+                    .findFirst()
+                    .ifPresent(transaction::willControl);
+            boolean wasOpen = transaction.isOpen();
+            Risk risk = !wasOpen
+                    ? reads ? Risk.NONE : Risk.SEPARATE_WRITES
+                    : change != null ? Risk.COMMITS : Risk.IN_TRANSACTION;
+            boolean isOpen = send(
+                    texts.size(), begins, kinds.contains(SqlKind.LOCKING_READ) ? SqlKind.LOCKING_READ : access, risk);
+            transaction.updateFromNode(isOpen, change, failure);
+            session.sender.settings.remember(texts.subList(0, outcomes.size()), begins || wasOpen);
+            throwFailure();
+            return outcomes;
         } finally {
             session.leave();
         }
     }
 
-    private List<Outcome> runLocked() throws SQLException {
-        boolean alone = session.isAutoCommit() && session.transaction.state() == Transaction.State.NONE;
-        boolean together = statements.stream().allMatch(statement -> SqlKind.of(statement.sql()) == SqlKind.WRITE);
+    /** Runs a JDBC batch. Outside a transaction, a batch of writes is applied completely or not at all. */
+    List<Outcome> runBatch() throws BatchUpdateException {
+        session.enter();
+        boolean alone = session.isAutoCommit() && transaction.state() == Transaction.State.NONE;
+        boolean together = kinds.stream().allMatch(kind -> kind == SqlKind.WRITE);
         try {
             if (!together) {
                 oneByOne();
             } else if (!statements.isEmpty()) {
                 session.beforeStatement(SqlKind.WRITE);
-                long chars = statements.stream().mapToLong(Batch::chars).sum();
-                if (alone && chars < MAX_CHARS && !session.isReadOnly()) {
+                if (alone && statements.stream().mapToLong(Batch::chars).sum() < MAX_CHARS && !session.isReadOnly()) {
                     asOneWrite();
                 } else {
                     inTransaction();
                 }
-                if (alone && session.transaction.isOpen()) {
+                if (alone && transaction.isOpen()) {
                     session.commit();
                 }
             }
             return outcomes;
         } catch (SQLException e) {
-            if (alone && session.transaction.state() != Transaction.State.NONE) {
+            if (alone && transaction.state() != Transaction.State.NONE) {
                 session.rollback();
             }
-            throw failure(e, alone && together);
+            if (alone && together) {
+                outcomes.clear(); // the statements before the failure were rolled back too
+            }
+            long[] counts = outcomes.stream().mapToLong(Outcome::changedRows).toArray();
+            throw new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), counts, e);
+        } finally {
+            session.leave();
         }
-    }
-
-    /**
-     * Wraps a failure in the exception that JDBC specifies for batches.
-     *
-     * @param undone whether the statements before the failure were rolled back too
-     */
-    private BatchUpdateException failure(SQLException e, boolean undone) {
-        long[] counts = undone
-                ? new long[0]
-                : outcomes.stream().mapToLong(Outcome::changedRows).toArray();
-        return new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), counts, e);
     }
 
     /** Runs each statement on its own. For a batch with a PRAGMA or VACUUM, which may not work inside a transaction. */
@@ -110,73 +143,94 @@ final class Batch {
         statements.forEach(statement -> steps.add(statement.step(When.AFTER_SUCCESS)));
         steps.add(new Step(When.AFTER_SUCCESS, "COMMIT"));
         steps.add(new Step(When.AFTER_FAILURE, "ROLLBACK"));
-        ReplyReader reply = session.sender.send(steps, Risk.ATOMIC_WRITE, call);
-        addOutcomes(reply, 1, statements.size());
+        read(session.sender.send(steps, Risk.ATOMIC_WRITE, call), 1, statements.size());
+        throwFailure();
     }
 
     private void inTransaction() throws SQLException {
-        Map<String, Integer> stored = new HashMap<>();
-        int next = 0;
-        while (next < statements.size()) {
-            List<Step> steps = new ArrayList<>();
-            boolean begins = !session.transaction.isOpen();
-            long size = 0;
-            int first = next;
-            while (next < statements.size() && (next == first || size < MAX_CHARS)) {
-                BoundStatement statement = statements.get(next++);
-                When when = begins || next - 1 > first ? When.AFTER_SUCCESS : When.ALWAYS;
-                Integer id = stored.get(statement.sql());
-                steps.add(id == null ? statement.step(when) : Step.stored(when, id, statement.values()));
-                size += chars(statement);
+        for (int end = 0; end < statements.size(); ) {
+            if (end > 0 && stored == null) {
+                store(statements.get(statements.size() - 1).sql());
             }
-            steps.add(Step.AUTOCOMMIT_PROBE);
-            ReplyReader reply = begins
-                    ? session.begin(steps, statements.get(first).sql(), call)
-                    : session.sender.send(steps, Risk.IN_TRANSACTION, call);
-            addOutcomes(reply, begins ? 1 : 0, next - first);
-            if (next < statements.size()) {
-                store(stored);
+            for (long size = 0; end < statements.size() && size < MAX_CHARS; end++) {
+                size += chars(statements.get(end));
             }
+            boolean isOpen = send(end, !transaction.isOpen(), SqlKind.WRITE, Risk.IN_TRANSACTION);
+            transaction.updateFromNode(isOpen, null, failure);
+            throwFailure();
         }
     }
 
-    /** Stores the SQL of the last statement on the node, so that later requests don't repeat it for each row. */
-    private void store(Map<String, Integer> stored) throws SQLException {
-        String sql = statements.get(statements.size() - 1).sql();
-        if (stored.isEmpty()) {
-            try {
-                session.sender.stream().store(0, sql, call);
-                stored.put(sql, 0);
-            } catch (IOException e) {
-                throw Errors.lost(String.valueOf(e.getMessage()), e);
-            }
-        }
-    }
-
-    private void addOutcomes(ReplyReader reply, int firstStep, int count) throws SQLException {
-        CollectedResults answers = new CollectedResults();
+    private void store(String sql) throws SQLException {
         try {
-            answers.read(reply, firstStep, count);
+            session.sender.stream().store(0, sql, call);
+            stored = sql;
         } catch (IOException e) {
-            throw broken(e);
-        }
-        outcomes.addAll(answers.outcomes);
-        ServerError failure = answers.failure;
-        if (session.transaction.isOpen()) {
-            session.transaction.updateFromNode(!answers.noTransaction, null, failure);
-        }
-        if (failure != null) {
-            throw Errors.of(failure);
+            throw Errors.lost(e);
         }
     }
 
     /**
-     * Marks the transaction as lost because its reply broke off. Outside a transaction this can't happen: the reply to
-     * a batch that commits by itself is received in full first.
+     * Sends the statements that have not run yet, up to the given index, in one request.
+     *
+     * @return whether a transaction is open after them
      */
-    private SQLException broken(IOException e) {
-        SQLException lost = Errors.lost(String.valueOf(e.getMessage()), e);
-        session.endTransactionIfStreamBroke(Risk.IN_TRANSACTION, lost);
-        return lost;
+    private boolean send(int end, boolean begins, SqlKind access, Risk risk) throws SQLException {
+        List<BoundStatement> part = statements.subList(outcomes.size(), end);
+        List<Step> steps = new ArrayList<>(part.size() + 1);
+        for (BoundStatement statement : part) {
+            When when = begins || !steps.isEmpty() ? When.AFTER_SUCCESS : When.ALWAYS;
+            steps.add(statement.sql().equals(stored) ? Step.stored(when, 0, statement.values()) : statement.step(when));
+        }
+        steps.add(Step.AUTOCOMMIT_PROBE);
+        try {
+            ReplyReader reply =
+                    begins ? session.begin(steps, part.get(0).sql(), call) : session.sender.send(steps, risk, call);
+            transaction.willRun(access);
+            return read(reply, begins ? 1 : 0, part.size());
+        } catch (SQLException e) {
+            session.endTransactionIfStreamBroke(risk, e);
+            throw e;
+        }
+    }
+
+    /**
+     * Reads a reply to its end. The steps that the driver has added around the statements give no outcome.
+     *
+     * @param firstStep the step of the first statement
+     * @return false if the node reported that no transaction is open after the statements
+     */
+    private boolean read(ReplyReader reply, int firstStep, int count) throws SQLException {
+        boolean isOpen = true;
+        try {
+            do {
+                int index = reply.step() - firstStep;
+                List<Column> columns = reply.columns();
+                List<@Nullable Object[]> rows = new ArrayList<>();
+                for (@Nullable Object[] row = reply.nextRow(); row != null; row = reply.nextRow()) {
+                    rows.add(row);
+                }
+                ServerError error = reply.error();
+                if (error != null && index >= count && error.is(ServerError.NO_STATEMENT)) {
+                    isOpen = false;
+                } else if (error != null && failure == null) {
+                    failure = error;
+                } else if (error == null && index >= 0 && index < count) {
+                    outcomes.add(new Outcome(
+                            columns.isEmpty() ? null : new Rows(columns, rows),
+                            reply.changedRows(),
+                            reply.insertedRowid()));
+                }
+            } while (reply.nextStep());
+            return isOpen;
+        } catch (IOException e) { // in a transaction or for reads; the answer to other writes is received in full first
+            throw transaction.isOpen() ? Errors.lost(e) : Errors.notDone(e);
+        }
+    }
+
+    private void throwFailure() throws SQLException {
+        if (failure != null) {
+            throw Errors.of(failure);
+        }
     }
 }

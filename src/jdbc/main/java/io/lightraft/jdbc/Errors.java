@@ -147,6 +147,11 @@ final class Errors {
                 "Outcome unknown: " + e.getMessage() + ". Check whether the write was applied before retrying.", e);
     }
 
+    /** Returns the exception for a transaction whose connection to the node has failed. */
+    static SQLException lost(IOException e) {
+        return lost(String.valueOf(e.getMessage()), e);
+    }
+
     /** Returns the exception for a transaction that can't continue. */
     static SQLException lost(String why, @Nullable Throwable cause) {
         return new SQLTransactionRollbackException(

@@ -64,7 +64,7 @@ final class IncomingRows implements Rows.Source {
         if (!inTransaction && !risk.mayCommit()) {
             return Errors.cutOff(e);
         }
-        SQLException failure = risk.mayCommit() ? Errors.unanswered(e) : Errors.lost(String.valueOf(e.getMessage()), e);
+        SQLException failure = risk.mayCommit() ? Errors.unanswered(e) : Errors.lost(e);
         session.endTransactionIfStreamBroke(risk, failure);
         return failure;
     }

@@ -112,14 +112,14 @@ class LightraftStatement extends PlainStatement {
     }
 
     private boolean runSeveral(List<String> given, Call call) throws SQLException {
-        List<String> statements = new ArrayList<>();
+        List<BoundStatement> statements = new ArrayList<>();
         for (String statement : given) {
-            statements.add(IdentityColumns.translate(statement));
+            statements.add(new BoundStatement(IdentityColumns.translate(statement)));
         }
-        List<Outcome> all = new MultiStatement(connection.session(), statements, call).run();
+        List<Outcome> all = new Batch(connection.session(), statements, call).runScript();
         changedRows = all.stream().mapToLong(Outcome::changedRows).sum();
         executed = IntStream.range(0, all.size())
-                .mapToObj(i -> new Executed(statements.get(i), false, all.get(i)))
+                .mapToObj(i -> new Executed(statements.get(i).sql(), false, all.get(i)))
                 .toList();
         more.addAll(all);
         return nextResult();
@@ -287,7 +287,7 @@ class LightraftStatement extends PlainStatement {
                 }
                 statements.add(new BoundStatement(sql, statement.values()));
             }
-            List<Outcome> outcomes = new Batch(connection.session(), statements, call).run();
+            List<Outcome> outcomes = new Batch(connection.session(), statements, call).runBatch();
             executed = new ArrayList<>();
             for (int i = 0; i < outcomes.size(); i++) {
                 String sql = given.get(i).sql();

@@ -162,7 +162,7 @@ final class Sender {
                     case RESEND -> discardReply();
                     case FAIL_OVER -> stream.failOver();
                     case NOT_DONE -> throw notDone(result);
-                    case LOST -> throw Errors.lost(String.valueOf(cause().getMessage()), failure);
+                    case LOST -> throw Errors.lost(cause());
                     case UNKNOWN -> {
                         discardReply();
                         throw Errors.unanswered(cause());

@@ -90,7 +90,7 @@ final class TransactionStarter {
             }
             return reply;
         } catch (IOException e) {
-            throw Errors.lost(String.valueOf(e.getMessage()), e);
+            throw Errors.lost(e);
         } finally {
             if (choice != null && !transaction.isOpen()) {
                 choice.finish();
