@@ -1,6 +1,6 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.base.Wrappers;
+import io.lightraft.jdbc.base.SelfWrapper;
 import io.lightraft.jdbc.hrana.LocalNode;
 import java.io.PrintWriter;
 import java.sql.Connection;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A {@code DataSource} for a node in this process. Opening and closing a connection costs next to nothing, so it needs no
  * pool.
  */
-public final class EmbeddedDataSource implements DataSource {
+public final class EmbeddedDataSource implements DataSource, SelfWrapper {
 
     private final LocalNode node;
     private final ConnectionUrl url;
@@ -93,15 +93,5 @@ public final class EmbeddedDataSource implements DataSource {
     @Override
     public Logger getParentLogger() throws SQLFeatureNotSupportedException {
         return Logger.getLogger("io.lightraft.jdbc");
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return Wrappers.unwrap(this, type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) {
-        return type.isInstance(this);
     }
 }

@@ -1,8 +1,8 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.base.NavigableResultSet;
+import io.lightraft.jdbc.base.SelfWrapper;
 import io.lightraft.jdbc.base.Unsupported;
-import io.lightraft.jdbc.base.Wrappers;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.value.CommonType;
@@ -41,7 +41,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A result set. The rows of a large result arrive while the program reads them. */
-final class LightraftResultSet extends NavigableResultSet {
+final class LightraftResultSet extends NavigableResultSet implements SelfWrapper {
 
     private final @Nullable Statement statement;
     private final Rows rows;
@@ -394,14 +394,4 @@ final class LightraftResultSet extends NavigableResultSet {
 
     @Override
     public void clearWarnings() {}
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return Wrappers.unwrap(this, type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) {
-        return type.isInstance(this);
-    }
 }

@@ -19,7 +19,7 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /** The methods of {@code Connection} that are the same for all connections. */
-public abstract class PlainConnection implements Connection {
+public abstract class PlainConnection implements Connection, SelfWrapper {
 
     private static SQLException noProcedures() {
         return Unsupported.because("Stored procedures are not supported. Use prepareStatement().");
@@ -106,16 +106,6 @@ public abstract class PlainConnection implements Connection {
     @Override
     public Struct createStruct(String type, Object[] attributes) throws SQLException {
         throw Unsupported.because("User-defined types are not supported.");
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return Wrappers.unwrap(this, type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) {
-        return type.isInstance(this);
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The methods of {@code Statement} that are the same for all statements. */
-public abstract class PlainStatement implements Statement {
+public abstract class PlainStatement implements Statement, SelfWrapper {
 
     @Override
     public int executeUpdate(String sql) throws SQLException {
@@ -118,14 +118,4 @@ public abstract class PlainStatement implements Statement {
 
     @Override
     public void clearWarnings() {}
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return Wrappers.unwrap(this, type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) {
-        return type.isInstance(this);
-    }
 }

@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.metadata;
 
-import io.lightraft.jdbc.base.Wrappers;
+import io.lightraft.jdbc.base.SelfWrapper;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.value.Conversions;
 import io.lightraft.jdbc.value.DateTimes;
@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the columns of a result for JDBC. */
-public final class ColumnsMetaData implements ResultSetMetaData {
+public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
 
     /** Supplies sample values, which give a column its type if the schema declares none. */
     public interface Sample {
@@ -203,15 +203,5 @@ public final class ColumnsMetaData implements ResultSetMetaData {
     @Override
     public boolean isDefinitelyWritable(int column) throws SQLException {
         return !isReadOnly(column);
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return Wrappers.unwrap(this, type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) {
-        return type.isInstance(this);
     }
 }

@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.metadata;
 
-import io.lightraft.jdbc.base.Wrappers;
+import io.lightraft.jdbc.base.SelfWrapper;
 import io.lightraft.jdbc.text.SqlScanner;
 import java.sql.ParameterMetaData;
 import java.sql.SQLException;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Describes the parameters of a statement for JDBC, from its SQL alone. It never asks a node, because programs call it
  * for every null that they set. SQLite's parameters have no types, so all are reported as VARCHAR.
  */
-public final class ParametersMetaData implements ParameterMetaData {
+public final class ParametersMetaData implements ParameterMetaData, SelfWrapper {
 
     private static final Pattern NUMBERED = Pattern.compile("\\?[0-9]{1,6}");
 
@@ -100,15 +100,5 @@ public final class ParametersMetaData implements ParameterMetaData {
     public int getParameterMode(int parameter) throws SQLException {
         check(parameter);
         return parameterModeIn;
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return Wrappers.unwrap(this, type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) {
-        return type.isInstance(this);
     }
 }

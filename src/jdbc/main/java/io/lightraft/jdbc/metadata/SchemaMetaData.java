@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.metadata;
 
-import io.lightraft.jdbc.base.Wrappers;
+import io.lightraft.jdbc.base.SelfWrapper;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -14,7 +14,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Answers of {@code DatabaseMetaData} about tables, columns, keys and indexes, found by querying the schema. */
-public final class SchemaMetaData extends EmptyAnswers {
+public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
 
     private static final long UNLIMITED = 2_000_000_000;
 
@@ -429,15 +429,5 @@ public final class SchemaMetaData extends EmptyAnswers {
             0L,
             10L
         };
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return Wrappers.unwrap(this, type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) {
-        return type.isInstance(this);
     }
 }
