@@ -271,6 +271,8 @@ class ArchitectureTests {
                     ROOT + "jdbc.resend",
                     ROOT + "jdbc.text",
                     ROOT + "jdbc.keys",
+                    ROOT + "jdbc.transaction",
+                    ROOT + "jdbc.url",
                     "java..",
                     "javax.net..",
                     "javax.sql..",

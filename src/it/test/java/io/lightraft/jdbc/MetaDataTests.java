@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.jdbc.text.SqlKind;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;

@@ -7,6 +7,8 @@ import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
 import io.lightraft.jdbc.resend.Risk;
+import io.lightraft.jdbc.text.SqlKind;
+import io.lightraft.jdbc.transaction.Transaction;
 import java.io.IOException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;

@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
+import io.lightraft.jdbc.text.LockingClause;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,8 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.metadata.SchemaMetaData;
+import io.lightraft.jdbc.url.ConnectionUrl;
+import io.lightraft.jdbc.url.Property;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;

@@ -1,6 +1,5 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.Transaction.State;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
@@ -10,6 +9,13 @@ import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.resend.Risk;
+import io.lightraft.jdbc.text.LockingClause;
+import io.lightraft.jdbc.text.SqlKind;
+import io.lightraft.jdbc.transaction.DeadlockResolver;
+import io.lightraft.jdbc.transaction.Transaction;
+import io.lightraft.jdbc.transaction.Transaction.State;
+import io.lightraft.jdbc.url.ConnectionUrl;
+import io.lightraft.jdbc.url.Property;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -77,12 +83,12 @@ final class DriverSession {
     /** Takes {@link #lock} to run statements. */
     void enter() {
         lock.lock();
-        deadlocks.enter(this);
+        deadlocks.enter(transaction);
     }
 
     void leave() {
         try {
-            deadlocks.leave(this);
+            deadlocks.leave(transaction, lock, this::releaseWriteLock);
         } finally {
             lock.unlock();
         }
@@ -169,7 +175,7 @@ final class DriverSession {
     }
 
     /** Continues the open transaction as a concurrent one. If the node refuses, it continues with its lock. */
-    void releaseWriteLock() {
+    private void releaseWriteLock() {
         try {
             BoundStatement release = new BoundStatement("SET TRANSACTION CONCURRENT");
             // Not execute(), which would record this thread as the connection's user.

@@ -2,6 +2,8 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.base.SelfWrapper;
 import io.lightraft.jdbc.hrana.LocalNode;
+import io.lightraft.jdbc.url.ConnectionUrl;
+import io.lightraft.jdbc.url.Property;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;

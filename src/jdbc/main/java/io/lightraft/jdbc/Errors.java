@@ -50,10 +50,6 @@ final class Errors {
 
     private Errors() {}
 
-    static boolean isConflict(ServerError error) {
-        return "SQLITE_BUSY_SNAPSHOT".equals(error.extendedCode());
-    }
-
     static boolean isSyntaxError(SQLException e) {
         return e instanceof SQLSyntaxErrorException
                 && String.valueOf(e.getMessage()).contains("syntax error");
@@ -67,7 +63,7 @@ final class Errors {
             case "CONSTRAINT" -> constraint(message, error.extendedCode());
             case "NO_LEADER", "NODE_STOPPED" -> new SQLTransientConnectionException(message, "08001");
             case "BUSY", "LOCKED", ServerError.STREAM_EXPIRED ->
-                isConflict(error)
+                error.isConflict()
                         ? new ConflictException(message)
                         : new SQLTransactionRollbackException(message, "40001", code == 0 ? BUSY : code);
             case "OUTCOME_UNKNOWN" -> unknown(message, null);

@@ -3,6 +3,7 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.resend.Risk;
+import io.lightraft.jdbc.text.SqlKind;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Queue;

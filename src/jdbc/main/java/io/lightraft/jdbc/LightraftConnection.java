@@ -9,6 +9,8 @@ import io.lightraft.jdbc.keys.TableKey;
 import io.lightraft.jdbc.metadata.Schema;
 import io.lightraft.jdbc.metadata.SchemaMetaData;
 import io.lightraft.jdbc.text.Escapes;
+import io.lightraft.jdbc.url.ConnectionUrl;
+import io.lightraft.jdbc.url.Property;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.TimeZoneSource;
 import java.sql.ClientInfoStatus;

@@ -5,6 +5,7 @@ import io.lightraft.jdbc.base.PlainStatement;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
 import io.lightraft.jdbc.text.IdentityColumns;
+import io.lightraft.jdbc.text.SqlKind;
 import io.lightraft.jdbc.text.SqlScanner;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;

@@ -12,6 +12,8 @@ import io.lightraft.jdbc.resend.ResendPolicy;
 import io.lightraft.jdbc.resend.ResendPolicy.Decision;
 import io.lightraft.jdbc.resend.Result;
 import io.lightraft.jdbc.resend.Risk;
+import io.lightraft.jdbc.url.ConnectionUrl;
+import io.lightraft.jdbc.url.Property;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;

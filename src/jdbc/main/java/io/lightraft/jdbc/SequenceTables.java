@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
+import io.lightraft.jdbc.transaction.Turns;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

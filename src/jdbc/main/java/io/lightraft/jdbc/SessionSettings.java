@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
+import io.lightraft.jdbc.text.SqlKind;
 import io.lightraft.jdbc.text.SqlScanner;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.lightraft.jdbc;
 
-import io.lightraft.jdbc.BeginModes.Choice;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.ReplyReader;
@@ -8,6 +7,14 @@ import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
 import io.lightraft.jdbc.resend.Risk;
+import io.lightraft.jdbc.text.SqlKind;
+import io.lightraft.jdbc.transaction.BeginMode;
+import io.lightraft.jdbc.transaction.BeginModes;
+import io.lightraft.jdbc.transaction.BeginModes.Choice;
+import io.lightraft.jdbc.transaction.DeadlockResolver;
+import io.lightraft.jdbc.transaction.Transaction;
+import io.lightraft.jdbc.url.ConnectionUrl;
+import io.lightraft.jdbc.url.Property;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

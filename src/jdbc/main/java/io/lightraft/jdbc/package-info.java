@@ -15,9 +15,9 @@
  *     rows to the program.
  * </ol>
  *
- * <p>{@code BeginModes} chooses how a transaction begins. {@code DeadlockResolver} lets nested transactions continue, and
- * {@code DeferredCommit} saves a round trip. They and the search for the leader each have a daemon thread, which ends
- * when idle. The driver needs nothing but the JDK.
+ * <p>The {@code transaction} package chooses how a transaction begins, and resolves deadlocks between nested ones.
+ * {@code DeferredCommit} saves a round trip. These two and the search for the leader each have a daemon thread, which
+ * ends when idle. The driver needs nothing but the JDK.
  */
 @NullMarked
 package io.lightraft.jdbc;

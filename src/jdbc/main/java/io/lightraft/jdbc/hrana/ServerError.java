@@ -39,6 +39,11 @@ public record ServerError(
         return is(NO_LEADER) || is(NODE_STOPPED);
     }
 
+    /** Whether another transaction has changed what this one has read. */
+    public boolean isConflict() {
+        return "SQLITE_BUSY_SNAPSHOT".equals(extendedCode);
+    }
+
     public boolean is(String someCode) {
         return code.equals(someCode);
     }

@@ -1,4 +1,4 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.url;
 
 import io.lightraft.jdbc.value.TimeoutText;
 import java.sql.DriverPropertyInfo;
@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A property of the driver, set in the URL or in a connection's {@code Properties}. */
-enum Property {
+public enum Property {
     USER("", "", "User name"),
     PASSWORD("", "", "Password"),
     TOKEN("", "", "Access token, instead of a user name and password"),
@@ -53,7 +53,7 @@ enum Property {
      * Returns the name that users write: camel case as in {@code connectTimeout}, except for SQLite's {@code
      * foreign_keys}.
      */
-    String key() {
+    public String key() {
         if (this == FOREIGN_KEYS) {
             return "foreign_keys";
         }
@@ -64,7 +64,7 @@ enum Property {
     }
 
     /** Returns the exception for a name that is not a property. */
-    static SQLException unknown(String name) {
+    public static SQLException unknown(String name) {
         return ConnectionUrl.invalid("Unknown connection property '" + name + "'. Valid properties: "
                 + Arrays.stream(values()).map(Property::key).collect(Collectors.joining(", ")));
     }
@@ -76,7 +76,7 @@ enum Property {
                 .orElse(null);
     }
 
-    String defaultValue() {
+    public String defaultValue() {
         return defaultValue;
     }
 
@@ -103,7 +103,7 @@ enum Property {
         return ConnectionUrl.invalid("Invalid value '" + value + "' for property " + key() + ". Expected " + expected);
     }
 
-    DriverPropertyInfo info(String value) {
+    public DriverPropertyInfo info(String value) {
         DriverPropertyInfo info = new DriverPropertyInfo(key(), value);
         info.description = description;
         info.choices = choices.isEmpty() ? null : choices.split("\\|");

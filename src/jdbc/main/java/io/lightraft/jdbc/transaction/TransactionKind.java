@@ -1,4 +1,4 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.transaction;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -1,4 +1,4 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.url;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.transaction;
 
 import io.lightraft.jdbc.text.SqlScanner;
 
 /** The word after BEGIN, which decides when a transaction takes the write lock. */
-enum BeginMode {
+public enum BeginMode {
     /** Never. */
     READONLY,
     /** At its first write. */
@@ -13,7 +13,7 @@ enum BeginMode {
     /** Only for {@code FOR UPDATE}, or for work that is expensive to repeat. */
     CONCURRENT;
 
-    final String sql = "BEGIN " + name();
+    public final String sql = "BEGIN " + name();
 
     /** Returns the mode of a BEGIN that the program wrote itself. */
     static BeginMode of(String begin) {

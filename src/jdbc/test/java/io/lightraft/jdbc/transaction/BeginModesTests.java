@@ -1,11 +1,11 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.transaction;
 
-import static io.lightraft.jdbc.BeginMode.CONCURRENT;
-import static io.lightraft.jdbc.BeginMode.DEFERRED;
-import static io.lightraft.jdbc.BeginMode.IMMEDIATE;
+import static io.lightraft.jdbc.transaction.BeginMode.CONCURRENT;
+import static io.lightraft.jdbc.transaction.BeginMode.DEFERRED;
+import static io.lightraft.jdbc.transaction.BeginMode.IMMEDIATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.jdbc.BeginModes.Choice;
+import io.lightraft.jdbc.transaction.BeginModes.Choice;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,8 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.transaction;
 
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.text.SqlKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A wrong guess costs time or a retry, never correctness. Shared by all connections to a cluster, and thread-safe.
  */
-final class BeginModes {
+public final class BeginModes {
 
     private static final int MAX_KINDS = 1_000;
 
@@ -45,7 +46,7 @@ final class BeginModes {
 
     private volatile long supportedFromNanos;
 
-    static BeginModes of(List<Host> cluster) {
+    public static BeginModes of(List<Host> cluster) {
         return CLUSTERS.computeIfAbsent(Set.copyOf(cluster), hosts -> new BeginModes(System::nanoTime));
     }
 
@@ -59,7 +60,7 @@ final class BeginModes {
      *
      * @param concurrent true for {@code begin=concurrent}, false for {@code begin=auto}
      */
-    Choice choose(String firstSql, boolean concurrent) {
+    public Choice choose(String firstSql, boolean concurrent) {
         int key = firstSql.hashCode();
         TransactionKind kind = kind(key);
         boolean probe = kind.isContended();
@@ -98,15 +99,15 @@ final class BeginModes {
     }
 
     /** Records that a node has refused BEGIN CONCURRENT. For a while, modes are chosen as for {@code begin=auto}. */
-    void concurrentIsUnsupported() {
+    public void concurrentIsUnsupported() {
         supportedFromNanos = clock.getAsLong() + UNSUPPORTED_NANOS;
     }
 
     /** The mode of one transaction, and where to report how it went. */
-    final class Choice {
+    public final class Choice {
 
         final TransactionKind kind;
-        final BeginMode mode;
+        public final BeginMode mode;
         private final int key;
         private final boolean probe;
         private @Nullable Runnable endTurn;
@@ -119,14 +120,14 @@ final class BeginModes {
         }
 
         /** Waits for others of its kind, if the transaction relies on a lock that it will probably have to release. */
-        void awaitTurn(Deadline deadline) {
+        public void awaitTurn(Deadline deadline) {
             if (kind.nests() && (mode == BeginMode.IMMEDIATE || kind.releasesForUpdate())) {
                 endTurn = kind.turns.await(deadline);
             }
         }
 
         /** Records that the transaction has ended or failed, or did not begin. May be called repeatedly. */
-        void finish() {
+        public void finish() {
             kind.forgetFirst();
             if (endTurn != null) {
                 endTurn.run();

@@ -1,4 +1,4 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.transaction;
 
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import java.util.List;
@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The threads involved are blocked, so a daemon thread does the work. It exists only while transactions hold the
  * lock, and shortly after. Shared by all connections to a cluster, and thread-safe.
  */
-final class DeadlockResolver {
+public final class DeadlockResolver {
 
     /** How long a deadlock must last. The holder's connection may just have been handed to another thread. */
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -41,22 +42,24 @@ final class DeadlockResolver {
      *
      * @param thread the thread that used it last
      * @param nests whether its kind has deadlocked before, so that there is no reason for patience
+     * @param session the lock of its session
+     * @param release releases the write lock
      */
-    private record Hold(Thread thread, long sinceNanos, boolean nests) {}
+    private record Hold(Thread thread, long sinceNanos, boolean nests, Lock session, Runnable release) {}
 
-    private final Map<DriverSession, Hold> holders = new ConcurrentHashMap<>();
+    private final Map<Transaction, Hold> holders = new ConcurrentHashMap<>();
 
     /** The threads in a request that needs the write lock, and when it began. */
     private final Map<Thread, Long> waiters = new ConcurrentHashMap<>();
 
     private final AtomicReference<@Nullable Thread> watcher = new AtomicReference<>();
 
-    static DeadlockResolver of(List<Host> cluster) {
+    public static DeadlockResolver of(List<Host> cluster) {
         return CLUSTERS.computeIfAbsent(Set.copyOf(cluster), hosts -> new DeadlockResolver());
     }
 
     /** Records that this thread is about to send a request that may wait for the write lock. */
-    void mayWait() {
+    public void mayWait() {
         Thread self = Thread.currentThread();
         waiters.put(self, System.nanoTime());
         for (Hold hold : holders.values()) {
@@ -66,16 +69,23 @@ final class DeadlockResolver {
         }
     }
 
-    /** Records that the session is in use, so it is not blocked. The caller holds the session's lock. */
-    void enter(DriverSession session) {
-        holders.remove(session);
+    /** Records that the transaction's session is in use, so it is not blocked. The caller holds the session's lock. */
+    public void enter(Transaction transaction) {
+        holders.remove(transaction);
     }
 
-    /** Records that this thread is done with the session for now. The caller holds the session's lock. */
-    void leave(DriverSession session) {
+    /**
+     * Records that this thread is done with the transaction's session for now.
+     *
+     * @param session the session's lock, which the caller holds
+     * @param release releases the write lock. It is run with the session's lock held.
+     */
+    public void leave(Transaction transaction, Lock session, Runnable release) {
         waiters.remove(Thread.currentThread());
-        if (session.transaction.mayReleaseLock()) {
-            holders.put(session, new Hold(Thread.currentThread(), System.nanoTime(), session.transaction.nests()));
+        if (transaction.mayReleaseLock()) {
+            holders.put(
+                    transaction,
+                    new Hold(Thread.currentThread(), System.nanoTime(), transaction.nests(), session, release));
             startWatcher();
         }
     }
@@ -105,18 +115,18 @@ final class DeadlockResolver {
         }
     }
 
-    private void check(DriverSession session, Hold hold) {
+    private void check(Transaction transaction, Hold hold) {
         long now = System.nanoTime();
         long latest = hold.nests ? now : now - PATIENCE_NANOS;
         if (now - hold.sinceNanos > ABANDONED_NANOS) {
-            holders.remove(session, hold);
-        } else if (hold.sinceNanos - latest <= 0 && isDeadlocked(hold.thread, latest) && session.lock.tryLock()) {
+            holders.remove(transaction, hold);
+        } else if (hold.sinceNanos - latest <= 0 && isDeadlocked(hold.thread, latest) && hold.session.tryLock()) {
             try {
-                if (holders.remove(session, hold)) { // otherwise it was used meanwhile
-                    session.releaseWriteLock();
+                if (holders.remove(transaction, hold)) { // otherwise it was used meanwhile
+                    hold.release.run();
                 }
             } finally {
-                session.lock.unlock();
+                hold.session.unlock();
             }
         }
     }

@@ -1,9 +1,7 @@
-package io.lightraft.jdbc;
-
-import io.lightraft.jdbc.text.SqlScanner;
+package io.lightraft.jdbc.text;
 
 /** The kind of a statement, judged by its first word. Anything that is not certainly a read counts as a write. */
-enum SqlKind {
+public enum SqlKind {
     /** Changes nothing, so it is safe to send twice. */
     READ,
     /** A read that takes the write lock if it is in a transaction: {@code SELECT … FOR UPDATE}. */
@@ -18,7 +16,7 @@ enum SqlKind {
     NO_TRANSACTION,
     WRITE;
 
-    static SqlKind of(String sql) {
+    public static SqlKind of(String sql) {
         String first = firstWord(sql);
         SqlKind kind = switch (first) {
             case "WITH" -> ofWord(verbAfterWith(sql));
@@ -29,7 +27,7 @@ enum SqlKind {
     }
 
     /** Whether one statement certainly has no result set. A PRAGMA may have one, and SQLite reports what is invalid. */
-    static boolean givesNoRows(String sql) {
+    public static boolean givesNoRows(String sql) {
         String first = firstWord(sql);
         return switch (first.equals("WITH") ? verbAfterWith(sql) : first) {
             case "INSERT", "REPLACE", "UPDATE", "DELETE" -> !hasWord(sql, "RETURNING");
@@ -39,11 +37,11 @@ enum SqlKind {
         };
     }
 
-    boolean isRead() {
+    public boolean isRead() {
         return this == READ || this == LOCKING_READ;
     }
 
-    boolean isWriteOrLock() {
+    public boolean isWriteOrLock() {
         return this == WRITE || this == LOCKING_READ;
     }
 
@@ -69,7 +67,7 @@ enum SqlKind {
     }
 
     /** Returns the first word of the SQL in upper case, or "" if there is none. */
-    static String firstWord(String sql) {
+    public static String firstWord(String sql) {
         SqlScanner scanner = new SqlScanner(sql);
         while (scanner.next()) {
             if (scanner.first() != ';') {

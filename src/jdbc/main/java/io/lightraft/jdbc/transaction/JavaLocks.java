@@ -1,4 +1,4 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.transaction;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;

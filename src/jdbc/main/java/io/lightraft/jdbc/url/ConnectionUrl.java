@@ -1,4 +1,4 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.url;
 
 import io.lightraft.jdbc.hrana.ClusterAddress;
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
@@ -17,9 +17,9 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a JDBC URL such as {@code jdbc:lightraft://db1:4001,db2:4001/?name=value&…}. */
-final class ConnectionUrl {
+public final class ConnectionUrl {
 
-    static final String PREFIX = "jdbc:lightraft:";
+    public static final String PREFIX = "jdbc:lightraft:";
 
     private static final String LOCAL = "embedded";
     private static final String DEFAULT_HOST = "localhost";
@@ -36,12 +36,12 @@ final class ConnectionUrl {
      * @param info properties that override those in the URL. Unknown names are ignored, since they may be meant for
      *     somebody else.
      */
-    ConnectionUrl(String text, Properties info) throws SQLException {
+    public ConnectionUrl(String text, Properties info) throws SQLException {
         this(text, info, null);
     }
 
     /** Creates the URL of a node in this process. */
-    ConnectionUrl(LocalNode node, Properties info) throws SQLException {
+    public ConnectionUrl(LocalNode node, Properties info) throws SQLException {
         this(PREFIX + LOCAL, info, node);
     }
 
@@ -156,33 +156,33 @@ final class ConnectionUrl {
     }
 
     /** Returns the URL as it was given. */
-    String text() {
+    public String text() {
         return text;
     }
 
-    ClusterAddress cluster() {
+    public ClusterAddress cluster() {
         return cluster;
     }
 
     /** Returns the time zone in which instants are written as text. */
-    ZoneId zone() {
+    public ZoneId zone() {
         return zone;
     }
 
-    boolean writesMillis() {
+    public boolean writesMillis() {
         return get(Property.DATES).equals("millis");
     }
 
-    String get(Property property) {
+    public String get(Property property) {
         return values.getOrDefault(property, property.defaultValue());
     }
 
-    boolean isOn(Property property) {
+    public boolean isOn(Property property) {
         String value = get(property);
         return value.equals("true") || value.equals("on");
     }
 
-    long number(Property property) {
+    public long number(Property property) {
         return Long.parseLong(get(property));
     }
 }

@@ -1,4 +1,4 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.transaction;
 
 import io.lightraft.jdbc.hrana.Deadline;
 import java.util.concurrent.Semaphore;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Lets a group of transactions run one at a time within this JVM. It stands in for the write lock, which a
  * transaction has to release for a nested one: all that queue for the lock would then read the same rows, and conflict.
  */
-final class Turns {
+public final class Turns {
 
     /** After this long the next turn begins anyway. At worst it conflicts, which is better than a new deadlock. */
     private static final long MAX_TURN_MILLIS = 5_000;

@@ -1,10 +1,13 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.text;
 
-import io.lightraft.jdbc.text.SqlScanner;
 import java.util.regex.Pattern;
 
-/** Finds {@code FOR UPDATE} and its variants at the end of a query. */
-final class LockingClause {
+/**
+ * Finds {@code FOR UPDATE} and its variants at the end of a query, to know which queries take the write lock, and to
+ * leave the clause out for an older server. The server accepts it in more places. The whole clause has to match, so
+ * that nothing else is cut off with it.
+ */
+public final class LockingClause {
 
     /** Matches the tokens after FOR, each preceded by a space. */
     private static final Pattern REST = Pattern.compile(
@@ -16,7 +19,7 @@ final class LockingClause {
         return start(query) >= 0;
     }
 
-    static String removeFrom(String query) {
+    public static String removeFrom(String query) {
         int start = start(query);
         return start < 0 ? query : query.substring(0, start);
     }

@@ -1,14 +1,15 @@
-package io.lightraft.jdbc;
+package io.lightraft.jdbc.transaction;
 
-import io.lightraft.jdbc.BeginModes.Choice;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.ServerError;
+import io.lightraft.jdbc.text.SqlKind;
+import io.lightraft.jdbc.transaction.BeginModes.Choice;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a connection's transaction, as the driver knows it. */
-final class Transaction {
+public final class Transaction {
 
-    enum State {
+    public enum State {
         NONE,
         OPEN,
         /**
@@ -51,34 +52,34 @@ final class Transaction {
 
     private final Runnable whenEnded;
 
-    Transaction(Runnable whenEnded) {
+    public Transaction(Runnable whenEnded) {
         this.whenEnded = whenEnded;
     }
 
-    State state() {
+    public State state() {
         return state;
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return state == State.OPEN;
     }
 
     /** Whether the transaction may have written or locked, so that the outcome of its COMMIT matters. */
-    boolean hasWritten() {
+    public boolean hasWritten() {
         return wrote;
     }
 
     /** Returns the reason why the transaction was lost. */
-    String loss() {
+    public String loss() {
         return loss;
     }
 
-    boolean mayHoldLock() {
+    public boolean mayHoldLock() {
         return state == State.OPEN && mayHoldLock;
     }
 
     /** Waits for a turn that lasts until the transaction ends, unless it has one. */
-    void awaitTurn(Turns turns, Deadline deadline) {
+    public void awaitTurn(Turns turns, Deadline deadline) {
         if (endTurn == null) {
             endTurn = turns.await(deadline);
         }
@@ -95,7 +96,7 @@ final class Transaction {
     }
 
     /** Records that the transaction has released the write lock, and continues as a concurrent one. */
-    void becameConcurrent() {
+    public void becameConcurrent() {
         mode = BeginMode.CONCURRENT;
         mayHoldLock = false;
         mayHaveEscalated = false;
@@ -109,7 +110,7 @@ final class Transaction {
      *
      * @param newChoice null if the program has chosen the mode
      */
-    void begin(SqlKind first, BeginMode newMode, @Nullable Choice newChoice) {
+    public void begin(SqlKind first, BeginMode newMode, @Nullable Choice newChoice) {
         state = State.OPEN;
         mode = newMode;
         choice = newChoice;
@@ -127,17 +128,17 @@ final class Transaction {
     }
 
     /** Records the program's own BEGIN, COMMIT or SAVEPOINT before it runs. */
-    void willControl(String sql) {
+    public void willControl(String sql) {
         written = BeginMode.of(sql);
     }
 
     /** Whether a statement of this kind may begin or end the transaction. */
-    boolean isChangedBy(SqlKind kind) {
+    public boolean isChangedBy(SqlKind kind) {
         return kind == SqlKind.CONTROL || kind == SqlKind.SAVEPOINT && (state != State.OPEN || isSavepoint);
     }
 
     /** Records that a statement of this kind is about to run. */
-    void willRun(SqlKind kind) {
+    public void willRun(SqlKind kind) {
         if (state == State.OPEN && (kind.isWriteOrLock() || kind == SqlKind.PRAGMA)) {
             nanosToWrite = nanosToWrite < 0 ? System.nanoTime() - readNanos : nanosToWrite;
             wrote = true;
@@ -170,7 +171,7 @@ final class Transaction {
     }
 
     /** Reports that a statement or the COMMIT failed with SQLITE_BUSY. */
-    void failedAsBusy(boolean conflict) {
+    public void failedAsBusy(boolean conflict) {
         finish();
         if (choice != null) {
             choice.failed(conflict);
@@ -179,7 +180,7 @@ final class Transaction {
     }
 
     /** Reports a successful COMMIT, after which the transaction may have ended already. */
-    void committed() {
+    public void committed() {
         if (choice != null) {
             choice.committed();
         }
@@ -192,9 +193,9 @@ final class Transaction {
      * @param change the kind of the statement if it may have begun or ended a transaction, otherwise null
      * @param failure the statement's error, or null
      */
-    void updateFromNode(boolean isOpen, @Nullable SqlKind change, @Nullable ServerError failure) {
+    public void updateFromNode(boolean isOpen, @Nullable SqlKind change, @Nullable ServerError failure) {
         if (state == State.OPEN && failure != null && failure.is(ServerError.BUSY)) {
-            failedAsBusy(Errors.isConflict(failure));
+            failedAsBusy(failure.isConflict());
         }
         if (nanosToWrite >= 0) {
             learn();
@@ -209,7 +210,7 @@ final class Transaction {
         }
     }
 
-    void end() {
+    public void end() {
         finish();
         state = State.NONE;
         wrote = false;
@@ -217,7 +218,7 @@ final class Transaction {
         whenEnded.run();
     }
 
-    void lose(String why) {
+    public void lose(String why) {
         finish();
         state = State.LOST;
         loss = why;
