@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.embedded.LightraftProperties;
+import io.lightraft.jdbc.text.Pragmas;
 import io.lightraft.sql.command.Settings.Setting;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -64,7 +65,7 @@ class SessionSettingsTests {
         assertThat(Arrays.stream(Setting.values())
                         .filter(setting -> setting != Setting.DEFER_FOREIGN_KEYS) // ends with its transaction
                         .map(Setting::pragma))
-                .containsExactlyInAnyOrderElementsOf(SessionSettings.NAMES);
+                .containsExactlyInAnyOrderElementsOf(Pragmas.OF_SESSION);
         statement.execute("/* a comment */ PRAGMA main.recursive_triggers = 1");
         assertThat(onNewStream("recursive_triggers")).isOne();
     }

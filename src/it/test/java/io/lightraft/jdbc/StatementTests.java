@@ -126,6 +126,21 @@ class StatementTests extends StatementFixture {
         assertThat(query("SELECT v FROM t")).isEqualTo("1");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"user_version", "main.APPLICATION_ID", "recursive_triggers", "query_only"})
+    void executeQueryRunsNoPragmaThatSetsSomething(String name) throws SQLException {
+        assertThatThrownBy(() -> query("PRAGMA " + name + " = 1")).hasMessageContaining("was not run");
+        assertThatThrownBy(() -> query("PRAGMA " + name + "(1)")).hasMessageContaining("was not run");
+
+        assertThat(query("PRAGMA " + name)).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"journal_mode = WAL", "table_info(sqlite_schema)", "table_info = sqlite_schema"})
+    void executeQueryRunsPragmasThatTakeAnArgumentAndReturnRows(String pragma) throws SQLException {
+        assertThat(statement.executeQuery("PRAGMA " + pragma).next()).isTrue();
+    }
+
     @Test
     void isValidDoesNotWaitForAnotherThreadsStatement() throws Exception {
         FutureTask<String> endless = new FutureTask<>(

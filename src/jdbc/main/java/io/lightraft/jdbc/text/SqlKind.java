@@ -26,13 +26,14 @@ public enum SqlKind {
         return kind == READ && LockingClause.isIn(sql) ? LOCKING_READ : kind;
     }
 
-    /** Whether one statement certainly has no result set. A PRAGMA may have one, and SQLite reports what is invalid. */
+    /** Whether one statement certainly has no result set. SQLite reports what is invalid. */
     public static boolean givesNoRows(String sql) {
         String first = firstWord(sql);
         return switch (first.equals("WITH") ? verbAfterWith(sql) : first) {
             case "INSERT", "REPLACE", "UPDATE", "DELETE" -> !hasWord(sql, "RETURNING");
             case "CREATE", "ALTER", "DROP", "ANALYZE", "REINDEX", "VACUUM" -> true;
             case "BEGIN", "COMMIT", "END", "ROLLBACK", "SAVEPOINT", "RELEASE" -> true;
+            case "PRAGMA" -> Pragmas.sets(sql);
             default -> false;
         };
     }

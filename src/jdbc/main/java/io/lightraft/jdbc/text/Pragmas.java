@@ -1,0 +1,47 @@
+package io.lightraft.jdbc.text;
+
+import java.util.Locale;
+import java.util.Set;
+
+/** Recognizes the PRAGMAs that change something in a cluster. */
+public final class Pragmas {
+
+    /**
+     * The PRAGMAs that belong to a session. Others belong to the database, and another program may have changed them
+     * since.
+     */
+    public static final Set<String> OF_SESSION = Set.of(
+            "foreign_keys",
+            "recursive_triggers",
+            "legacy_alter_table",
+            "ignore_check_constraints",
+            "case_sensitive_like",
+            "reverse_unordered_selects",
+            "writable_schema",
+            "query_only");
+
+    private static final Set<String> OTHERS = Set.of("user_version", "application_id", "defer_foreign_keys");
+
+    private Pragmas() {}
+
+    /** Whether a PRAGMA sets something. An argument alone doesn't tell: {@code table_info(t)} has one too. */
+    static boolean sets(String pragma) {
+        String name = assigned(pragma);
+        return OF_SESSION.contains(name) || OTHERS.contains(name);
+    }
+
+    /**
+     * Returns the name in {@code PRAGMA main.name = value} or {@code PRAGMA name(value)}, or "" if no value is given.
+     */
+    public static String assigned(String pragma) {
+        SqlScanner scanner = new SqlScanner(pragma);
+        String before = "";
+        while (scanner.next()) {
+            if (scanner.first() == '=' || scanner.first() == '(') {
+                return before.toLowerCase(Locale.ROOT);
+            }
+            before = scanner.name();
+        }
+        return "";
+    }
+}
