@@ -30,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.dao.PessimisticLockingFailureException;
+import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 
 /** Tests concurrent and nested transactions, and FOR UPDATE, as a program sees them. */
 @Timeout(60)
@@ -168,6 +170,30 @@ class TransactionModesTests {
         connection.commit();
         rival.get();
         assertThat(committed("SELECT n FROM account WHERE id = 1")).isEqualTo(22);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "concurrent", "deferred"})
+    void noWaitFailsWithLockNotAvailableAndTheTransactionContinues(String begin) throws Exception {
+        Connection holder = transaction("immediate");
+        run(holder, "UPDATE account SET n = 5 WHERE id = 1");
+        Connection connection = transaction(begin);
+        String lock = "SELECT n FROM account WHERE id = 2 FOR UPDATE NOWAIT";
+
+        for (int attempt = 0; attempt < 2; attempt++) { // a retry doesn't wait either
+            connection.rollback();
+            assertThatThrownBy(() -> run(connection, lock)).isInstanceOfSatisfying(SQLException.class, e -> {
+                assertThat(e.getSQLState()).isEqualTo("55P03");
+                assertThat(new SQLExceptionSubclassTranslator().translate("", lock, e))
+                        .isInstanceOf(PessimisticLockingFailureException.class);
+            });
+        }
+
+        holder.commit();
+        run(connection, lock);
+        run(connection, "UPDATE account SET n = 1 WHERE id = 2");
+        connection.commit();
+        assertThat(committed("SELECT sum(n) FROM account")).isEqualTo(6);
     }
 
     @Test

@@ -59,6 +59,9 @@ final class Errors {
         String name = error.code().replaceFirst("^SQLITE_", "");
         int code = PRIMARY.indexOf(name) + 1;
         String message = error.message();
+        if (error.isLockNotAvailable()) { // PostgreSQL's state. The class makes frameworks report a locking failure.
+            return new SQLTransactionRollbackException(message, "55P03", code);
+        }
         return switch (name) {
             case "CONSTRAINT" -> constraint(message, error.extendedCode());
             case "NO_LEADER", "NODE_STOPPED" -> new SQLTransientConnectionException(message, "08001");

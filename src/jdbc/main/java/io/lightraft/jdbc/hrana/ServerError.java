@@ -44,6 +44,11 @@ public record ServerError(
         return "SQLITE_BUSY_SNAPSHOT".equals(extendedCode);
     }
 
+    /** Whether {@code FOR UPDATE NOWAIT} found the write lock taken. The transaction stays open. */
+    public boolean isLockNotAvailable() {
+        return is(BUSY) && message.contains("(NOWAIT)");
+    }
+
     public boolean is(String someCode) {
         return code.equals(someCode);
     }

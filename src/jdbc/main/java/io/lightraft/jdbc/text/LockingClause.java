@@ -19,6 +19,12 @@ public final class LockingClause {
         return start(query) >= 0;
     }
 
+    /** Whether the query asks for the write lock, and would rather fail than wait for it. */
+    public static boolean isNoWait(String query) {
+        int start = start(query);
+        return start >= 0 && SqlKind.hasWord(query.substring(start), "NOWAIT");
+    }
+
     public static String removeFrom(String query) {
         int start = start(query);
         return start < 0 ? query : query.substring(0, start);

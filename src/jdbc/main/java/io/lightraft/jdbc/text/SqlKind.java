@@ -46,7 +46,7 @@ public enum SqlKind {
         return this == WRITE || this == LOCKING_READ;
     }
 
-    private static boolean hasWord(String sql, String word) {
+    static boolean hasWord(String sql, String word) {
         SqlScanner scanner = new SqlScanner(sql);
         while (scanner.next()) {
             if (scanner.word().equals(word)) {

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.transaction;
 
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.text.LockingClause;
 import io.lightraft.jdbc.text.SqlKind;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>is a thread's retry</td><td>IMMEDIATE</td><td>IMMEDIATE</td></tr>
  * <tr><td>is of a kind that often conflicts, and is not a probe</td><td>IMMEDIATE</td><td>IMMEDIATE</td></tr>
  * <tr><td>is of a kind that nests, without recent conflicts</td><td>CONCURRENT</td><td>CONCURRENT</td></tr>
+ * <tr><td>begins with FOR UPDATE NOWAIT</td><td>DEFERRED</td><td>CONCURRENT</td></tr>
  * <tr><td>writes first, or is of a kind that writes soon</td><td>IMMEDIATE</td><td>CONCURRENT</td></tr>
  * <tr><td>any other</td><td>DEFERRED</td><td>CONCURRENT</td></tr>
  * </table>
@@ -71,7 +73,10 @@ public final class BeginModes {
         if (supported && (concurrent || kind.nests() && !kind.hasConflictedRecently())) {
             return new Choice(key, kind, BeginMode.CONCURRENT, probe);
         }
-        boolean locks = SqlKind.of(firstSql).isWriteOrLock() || kind.writesSoon();
+        SqlKind first = SqlKind.of(firstSql);
+        boolean locks = first == SqlKind.LOCKING_READ
+                ? !LockingClause.isNoWait(firstSql)
+                : first == SqlKind.WRITE || kind.writesSoon();
         return new Choice(key, kind, locks ? BeginMode.IMMEDIATE : BeginMode.DEFERRED, probe);
     }
 

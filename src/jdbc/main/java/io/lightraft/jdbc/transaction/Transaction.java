@@ -194,7 +194,7 @@ public final class Transaction {
      * @param failure the statement's error, or null
      */
     public void updateFromNode(boolean isOpen, @Nullable SqlKind change, @Nullable ServerError failure) {
-        if (state == State.OPEN && failure != null && failure.is(ServerError.BUSY)) {
+        if (state == State.OPEN && failure != null && failure.is(ServerError.BUSY) && !failure.isLockNotAvailable()) {
             failedAsBusy(failure.isConflict());
         }
         if (nanosToWrite >= 0) {
