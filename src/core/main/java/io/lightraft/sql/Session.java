@@ -47,6 +47,8 @@ public final class Session {
     /** Lets other threads cancel the running statement; null if none runs. */
     private volatile @Nullable Runnable canceller;
 
+    private volatile boolean abandoned;
+
     private Supplier<String> user = () -> "this node";
 
     public Session() {}
@@ -209,6 +211,15 @@ public final class Session {
      */
     public void setCanceller(@Nullable Runnable newCanceller) {
         canceller = newCanceller;
+        if (abandoned) {
+            cancel();
+        }
+    }
+
+    /** Cancels the running statement, and those that have yet to start. May be called by any thread. */
+    public void abandon() {
+        abandoned = true;
+        cancel();
     }
 
     /** Cancels the running statement, if any, because the client is gone. May be called by any thread. */

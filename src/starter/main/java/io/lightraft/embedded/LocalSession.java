@@ -118,12 +118,17 @@ final class LocalSession {
         stream.cancel();
     }
 
-    /** Ends the session once the running request is done, and rolls back an open transaction. */
+    /** Ends the session, and rolls back an open transaction. A request that is under way is cancelled. */
     CompletableFuture<Void> end() {
+        boolean busy;
         boolean now;
         synchronized (this) {
+            busy = running;
             now = !running && !ending;
             ending = true;
+        }
+        if (busy) {
+            stream.abandon(); // an earlier cancel() may have come before the statement started
         }
         if (now && stream.isInTransaction()) {
             threads.run(this::finish);

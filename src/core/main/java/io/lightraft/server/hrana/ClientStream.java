@@ -104,6 +104,11 @@ public final class ClientStream {
         session.cancel();
     }
 
+    /** Like {@link #cancel}, but also for statements that have yet to start. Only {@link #end} may follow. */
+    public void abandon() {
+        session.abandon();
+    }
+
     /** Ends the stream, and rolls back its open transaction. */
     public void end() {
         engine.close(session);
