@@ -1,17 +1,13 @@
 package io.lightraft.server.admin;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.lightraft.common.FileSizes;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.ContentHashes;
-import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRequest;
-import io.lightraft.node.api.MemberRole;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.node.api.ReplicaStatus.MemberStatus;
+import io.lightraft.server.MemberInfo;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.activity.TransactionReport;
 import io.lightraft.sql.apply.RefusedStatements;
@@ -35,30 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterAdmin {
 
     public record Membership(@Nullable NodeId leaderId, long term, List<MemberInfo> members) {}
-
-    public record MemberInfo(
-            NodeId nodeId,
-            MemberRole role,
-            boolean leader,
-            String clientAddress,
-            String rpcAddress,
-            String httpAddress,
-            @JsonInclude(Include.NON_DEFAULT) boolean staysLearner,
-            @JsonInclude(Include.NON_NULL) @Nullable Boolean reachable) {
-
-        static MemberInfo of(MemberStatus status) {
-            Member member = status.member();
-            return new MemberInfo(
-                    member.nodeId(),
-                    status.role(),
-                    status.leader(),
-                    member.clientAddress(),
-                    member.rpcAddress(),
-                    member.httpAddress(),
-                    member.staysLearner(),
-                    status.reachable());
-        }
-    }
 
     public record Leader(NodeId leaderId) {}
 
@@ -96,7 +68,9 @@ public final class ClusterAdmin {
         return new Membership(
                 now.leaderId(),
                 now.term(),
-                now.members().stream().map(MemberInfo::of).toList());
+                now.members().stream()
+                        .map(member -> MemberInfo.of(member, false))
+                        .toList());
     }
 
     /** Changes the members. Needs the leader. */

@@ -2,10 +2,9 @@ package io.lightraft.server.http.actuator;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.common.NodeId;
-import io.lightraft.node.api.Member;
-import io.lightraft.node.api.MemberRole;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.server.MemberInfo;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +58,7 @@ public final class RaftEndpoint {
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             String impediment,
 
-            List<MemberDescriptor> members) {
+            List<MemberInfo> members) {
 
         static Descriptor of(ReplicaStatus status) {
             NodeId leader = status.leaderId();
@@ -74,40 +73,9 @@ public final class RaftEndpoint {
                     status.firstLogIndex(),
                     status.snapshotIndex(),
                     status.impediment(),
-                    status.members().stream().map(MemberDescriptor::of).toList());
-        }
-    }
-
-    /**
-     * A node of the cluster; what this node does not know about it is left out.
-     *
-     * @param matchIndex how far its log is known to match the leader's; only the leader knows
-     * @param lag entries by which it is behind the leader's log; only the leader knows
-     */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record MemberDescriptor(
-            int nodeId,
-            MemberRole role,
-            boolean leader,
-            String clientAddress,
-            String rpcAddress,
-            String httpAddress,
-            @Nullable Boolean reachable,
-            @Nullable Long matchIndex,
-            @Nullable Long lag) {
-
-        static MemberDescriptor of(ReplicaStatus.MemberStatus status) {
-            Member member = status.member();
-            return new MemberDescriptor(
-                    member.nodeId().index(),
-                    status.role(),
-                    status.leader(),
-                    member.clientAddress(),
-                    member.rpcAddress(),
-                    member.httpAddress(),
-                    status.reachable(),
-                    status.matchIndex(),
-                    status.lag());
+                    status.members().stream()
+                            .map(member -> MemberInfo.of(member, true))
+                            .toList());
         }
     }
 }
