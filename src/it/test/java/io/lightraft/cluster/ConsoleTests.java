@@ -85,7 +85,7 @@ class ConsoleTests extends ConsoleCluster {
         browser.see("dialog", "transfers leadership");
         browser.press("Transfer leadership");
         browser.see(".figures", "node " + next);
-        browser.see(".events", "node " + next + " leads");
+        browser.see(".events", "node " + next + " is the leader");
     }
 
     @Test
@@ -262,7 +262,7 @@ class ConsoleTests extends ConsoleCluster {
         seconds(5);
         int next = 3 - away - leader;
         cluster.http(0).post("/admin/leader", "{\"nodeId\":" + next + "}");
-        browser.see(".events", "node " + next + " leads");
+        browser.see(".events", "node " + next + " is the leader");
         seconds(8);
         Path picture = Path.of(System.getProperty("console.picture", "target/console.png"));
         browser.picture(picture);

@@ -470,7 +470,7 @@ class HranaTests {
                 List.of("", "null", "[]", "\"x\"", "{", "{} {}", "{\"requests\": 1}", "{\"a\":".repeat(100_000))) {
             HttpSql.Reply reply = http.post("/v2/pipeline", body);
             assertThat(reply.status()).as(body).isEqualTo(400);
-            assertThat(reply.json().get("message").asString()).startsWith("the body is ");
+            assertThat(reply.json().get("message").asString()).contains("body", "Nothing was done");
         }
         assertThat(http.post("/v2/pipeline", "{\"requests\": [{\"type\": \"nix\"}]}")
                         .text())
