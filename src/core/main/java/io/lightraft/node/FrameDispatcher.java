@@ -9,13 +9,7 @@ import io.lightraft.raft.api.SnapshotMetadata;
  * Passes frames from other nodes to the parts of the replica that handle them, and drops those that must not count. Owned
  * by the raft loop.
  */
-final class FrameDispatcher<R> {
-
-    private final ReplicaCore<R> core;
-
-    FrameDispatcher(ReplicaCore<R> core) {
-        this.core = core;
-    }
+record FrameDispatcher<R>(ReplicaCore<R> core) {
 
     void received(long from, Frame frame) {
         if (core.contacts.isDead(from)) {

@@ -17,39 +17,20 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the core's state for operators. Owned by the raft loop. */
-final class StatusView {
-
-    private final ReplicaConfig config;
-    private final Raft raft;
-    private final Members known;
-    private final RemovedNodes removedNodes;
-    private final PeerContacts contacts;
-    private final Supplier<@Nullable String> situation;
-    private final Supplier<@Nullable String> standstill;
-
-    /**
-     * Creates the view of one replica.
-     *
-     * @param situation what this node waits for before it is part of a cluster; null once it is
-     * @param standstill what keeps this node from applying anything; null when nothing does
-     */
-    StatusView(
-            ReplicaConfig config,
-            Raft raft,
-            Members known,
-            RemovedNodes removedNodes,
-            PeerContacts contacts,
-            Supplier<@Nullable String> situation,
-            Supplier<@Nullable String> standstill) {
-        this.config = config;
-        this.raft = raft;
-        this.known = known;
-        this.removedNodes = removedNodes;
-        this.contacts = contacts;
-        this.situation = situation;
-        this.standstill = standstill;
-    }
+/**
+ * Describes the core's state for operators. Owned by the raft loop.
+ *
+ * @param situation what this node waits for before it is part of a cluster; null once it is
+ * @param standstill what keeps this node from applying anything; null when nothing does
+ */
+record StatusView(
+        ReplicaConfig config,
+        Raft raft,
+        Members known,
+        RemovedNodes removedNodes,
+        PeerContacts contacts,
+        Supplier<@Nullable String> situation,
+        Supplier<@Nullable String> standstill) {
 
     ReplicaStatus status(
             boolean ready, @Nullable String impediment, @Nullable String clocks, ReplicaStatus.Counts counts) {

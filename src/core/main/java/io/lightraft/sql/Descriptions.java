@@ -14,15 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Describes the parameters and result columns of statements, without running them. Thread-safe. */
-final class Descriptions {
-
-    private final SqlEngine engine;
-    private final Reads reads;
-
-    Descriptions(SqlEngine engine, Reads reads) {
-        this.engine = engine;
-        this.reads = reads;
-    }
+record Descriptions(SqlEngine engine, Reads reads) {
 
     Description of(Session session, ParsedStatement statement, ReadOptions options) throws IOException {
         List<String> parameters = Parameters.names(statement.statement().sql());

@@ -18,27 +18,13 @@ import org.jspecify.annotations.Nullable;
  * Runs a {@link StatementPlan} step by step: hands each step to the class for its kind, and decides after a failure
  * whether the next step runs. Thread-safe.
  */
-final class PlanRunner {
+record PlanRunner(Reads reads, Writes writes, SessionTransactions transactions, SchemaChecks checks, TableDrops drops) {
 
     private static final String NOT_RUN = "not run: a statement before it failed";
     private static final String NO_MEMORY =
             "outcome unknown: this node does not have enough memory for a result. Check which"
                     + " statements were applied before retrying.";
     private static final String READ_ONLY = "attempt to write a readonly database: ";
-
-    private final Reads reads;
-    private final Writes writes;
-    private final SessionTransactions transactions;
-    private final SchemaChecks checks;
-    private final TableDrops drops;
-
-    PlanRunner(Reads reads, Writes writes, SessionTransactions transactions, SchemaChecks checks, TableDrops drops) {
-        this.reads = reads;
-        this.writes = writes;
-        this.transactions = transactions;
-        this.checks = checks;
-        this.drops = drops;
-    }
 
     /** What becomes of the remaining statements when a failure stops a plan. */
     enum AfterFailure {

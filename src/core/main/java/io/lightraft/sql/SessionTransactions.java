@@ -23,21 +23,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a session's BEGIN, COMMIT and similar statements, and the statements between them. Thread-safe. */
-final class SessionTransactions {
+record SessionTransactions(TransactionClient client, TableDrops drops, ReadOnlyTransactions readOnly) {
 
     private static final String ROLLED_BACK = "the transaction was rolled back: ";
     private static final String AGAIN = ". Retry it from BEGIN.";
     private static final String AND_OVER = " (the transaction was rolled back)";
-
-    private final TransactionClient client;
-    private final TableDrops drops;
-    private final ReadOnlyTransactions readOnly;
-
-    SessionTransactions(TransactionClient client, TableDrops drops, ReadOnlyTransactions readOnly) {
-        this.readOnly = readOnly;
-        this.drops = drops;
-        this.client = client;
-    }
 
     /** Runs a statement that begins or ends a transaction, or a savepoint in it. */
     void control(RequestContext call, Step step, AnswerCounter answers) throws IOException {

@@ -22,21 +22,14 @@ import java.util.function.Supplier;
  * </pre>
  *
  * Thread-safe.
+ *
+ * @param ofCluster supplies the settings that sessions begin with
  */
-final class TableDrops {
+record TableDrops(Supplier<Settings> ofCluster) {
 
     private static final Statement FOREIGN_KEYS_OFF = Statement.of("PRAGMA foreign_keys = 0");
     /** Takes the write lock first. Otherwise the PRAGMA would take the snapshot before the transaction may write. */
     private static final Statement BEGIN = Statement.of("BEGIN IMMEDIATE");
-
-    private final Supplier<Settings> ofCluster;
-
-    /**
-     * @param ofCluster supplies the settings that sessions begin with
-     */
-    TableDrops(Supplier<Settings> ofCluster) {
-        this.ofCluster = ofCluster;
-    }
 
     /**
      * Statements on their way to the log or to a transaction, including any that were added before a DROP TABLE.

@@ -23,29 +23,13 @@ import org.jspecify.annotations.Nullable;
  * Runs writes as one log entry. A write that is too heavy for that runs first as a transaction on the leader, where it
  * can be interrupted. So does a write that can't be one entry for another reason. Thread-safe.
  */
-final class Writes {
-
-    private final ClusterCommands commands;
-    private final Replicator<List<StatementResult>> replicator;
-    private final ReaderPool readers;
-    private final SessionTransactions transactions;
-    private final TableDrops drops;
-    private final SchemaChecks checks;
-
-    Writes(
-            ClusterCommands commands,
-            Replicator<List<StatementResult>> replicator,
-            ReaderPool readers,
-            SessionTransactions transactions,
-            TableDrops drops,
-            SchemaChecks checks) {
-        this.commands = commands;
-        this.replicator = replicator;
-        this.readers = readers;
-        this.transactions = transactions;
-        this.drops = drops;
-        this.checks = checks;
-    }
+record Writes(
+        ClusterCommands commands,
+        Replicator<List<StatementResult>> replicator,
+        ReaderPool readers,
+        SessionTransactions transactions,
+        TableDrops drops,
+        SchemaChecks checks) {
 
     /**
      * @throws KeyReusedException if the key was used before with other statements; nothing was done

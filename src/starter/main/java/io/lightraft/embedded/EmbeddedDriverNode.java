@@ -12,30 +12,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connects the JDBC driver to the node in this process: passes the driver's requests to the node's Hrana streams, without
  * HTTP or JSON.
+ *
+ * @param engine supplies the node's SQL engine, or null while the node is not running
+ * @param isChangingSchema whether the application is changing its schema right now
  */
-final class EmbeddedDriverNode implements LocalNode {
-
-    private final Supplier<@Nullable SqlEngine> engine;
-    private final SqlThreads threads;
-    private final NodeReadiness readiness;
-    private final BooleanSupplier changesSchema;
-
-    /**
-     * Creates the driver's view of the node.
-     *
-     * @param engine supplies the node's SQL engine, or null while the node is not running
-     * @param changesSchema whether the application is changing its schema right now
-     */
-    EmbeddedDriverNode(
-            Supplier<@Nullable SqlEngine> engine,
-            SqlThreads threads,
-            NodeReadiness readiness,
-            BooleanSupplier changesSchema) {
-        this.changesSchema = changesSchema;
-        this.engine = engine;
-        this.threads = threads;
-        this.readiness = readiness;
-    }
+record EmbeddedDriverNode(
+        Supplier<@Nullable SqlEngine> engine,
+        SqlThreads threads,
+        NodeReadiness readiness,
+        BooleanSupplier isChangingSchema)
+        implements LocalNode {
 
     @Override
     public HranaStream newStream(String level) {
@@ -57,7 +43,7 @@ final class EmbeddedDriverNode implements LocalNode {
 
     @Override
     public boolean changesSchema() {
-        return changesSchema.getAsBoolean();
+        return isChangingSchema.getAsBoolean();
     }
 
     /** Opens a session, or returns null if the node is not running. */

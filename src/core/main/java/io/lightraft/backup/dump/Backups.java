@@ -14,23 +14,12 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.UUID;
 
-/** Takes backups of this node's database while it is in use. Thread-safe. */
-public final class Backups {
-
-    private final SqlEngine engine;
-    private final SqliteStateMachine machine;
-    private final Path directory;
-
-    /**
-     * Creates the backup service of a node.
-     *
-     * @param directory where copies are kept while they are read; emptied when the node starts
-     */
-    public Backups(SqlEngine engine, SqliteStateMachine machine, Path directory) {
-        this.engine = engine;
-        this.machine = machine;
-        this.directory = directory;
-    }
+/**
+ * Takes backups of this node's database while it is in use. Thread-safe.
+ *
+ * @param directory where copies are kept while they are read; emptied when the node starts
+ */
+public record Backups(SqlEngine engine, SqliteStateMachine machine, Path directory) {
 
     /**
      * Copies the database as of one log entry. Throws the same exceptions as a read.

@@ -17,8 +17,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks whether every node has enough disk space for a database that is to be loaded. Once it is in the log, a node
  * without space would wait until there is some.
+ *
+ * @param members returns the disks of all members; called for each load
  */
-public final class DiskSpaceOnNodes {
+public record DiskSpaceOnNodes(Supplier<List<Disk>> members) {
 
     /**
      * The free disk space of a member.
@@ -37,17 +39,6 @@ public final class DiskSpaceOnNodes {
     private static final long MIN_FREE_DISK_BYTES = 16 << 20;
 
     private static final Logger log = LoggerFactory.getLogger(DiskSpaceOnNodes.class);
-
-    private final Supplier<List<Disk>> members;
-
-    /**
-     * Creates the check.
-     *
-     * @param members returns the disks of all members; called for each load
-     */
-    public DiskSpaceOnNodes(Supplier<List<Disk>> members) {
-        this.members = members;
-    }
 
     /**
      * Checks that the nodes have space to load a file. The compressed file goes into the log, and also into the

@@ -22,8 +22,10 @@ import org.sqlite.SQLiteConnection;
 /**
  * Checks all pages, rows and indexes of a database from elsewhere. Rebuilds indexes that don't match their tables,
  * because a node stops when it deletes a row that is missing from an index. Confined to the request.
+ *
+ * @param notes receives notes on what was repaired and what can't be used
  */
-final class IntegrityCheck {
+record IntegrityCheck(Connections connections, List<String> notes) {
 
     private static final Pattern OF_INDEX =
             Pattern.compile("(a row|rowid|non-unique|wrong|unchecked) .* index (?<name>.*)");
@@ -44,19 +46,6 @@ final class IntegrityCheck {
     /** Opens a new connection to the database, set up like a node's, for a single use. */
     interface Connections {
         SQLiteConnection open() throws SQLException;
-    }
-
-    private final Connections connections;
-    private final List<String> notes;
-
-    /**
-     * Creates the check.
-     *
-     * @param notes receives notes on what was repaired and what can't be used
-     */
-    IntegrityCheck(Connections connections, List<String> notes) {
-        this.connections = connections;
-        this.notes = notes;
     }
 
     /**

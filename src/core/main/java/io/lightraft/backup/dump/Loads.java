@@ -29,30 +29,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loads whole databases into the cluster, from SQLite files or SQL text. The upload is saved to a file first. This node
  * builds the new database from it, next to the one in use, which is then replaced on all nodes at once. Thread-safe.
+ *
+ * @param directory where files are kept while they are loaded; emptied when the node starts
  */
-public final class Loads {
+public record Loads(Database database, SqliteStateMachine machine, Path directory, DiskSpaceOnNodes diskSpace) {
 
     private static final String HAS_TABLES =
             "SELECT 1 FROM sqlite_schema WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\' LIMIT 1";
 
     private static final byte[] FIRST_OF_GZIP = {0x1f, (byte) 0x8b};
-
-    private final Database database;
-    private final SqliteStateMachine machine;
-    private final Path directory;
-    private final DiskSpaceOnNodes diskSpace;
-
-    /**
-     * Creates the load service of a node.
-     *
-     * @param directory where files are kept while they are loaded; emptied when the node starts
-     */
-    public Loads(Database database, SqliteStateMachine machine, Path directory, DiskSpaceOnNodes diskSpace) {
-        this.database = database;
-        this.machine = machine;
-        this.directory = directory;
-        this.diskSpace = diskSpace;
-    }
 
     /**
      * Saves an uploaded SQLite file or SQL text to disk. Either may be compressed with gzip.

@@ -23,28 +23,15 @@ import org.sqlite.SQLiteConnection;
  * Removes from a schema whatever would stop a node at a later write, or make nodes differ: objects that touch
  * Lightraft's own tables or the shadow tables of a virtual table. Also rebuilds or refuses damaged virtual tables.
  * Confined to the request.
+ *
+ * @param notes receives notes on what was changed and what can't be used
  */
-final class SchemaRepair {
+record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String> notes) {
 
     private static final String OBJECTS =
             "SELECT type, name, tbl_name, sql FROM sqlite_schema WHERE sql NOT NULL ORDER BY rowid DESC";
     /** The largest rowid. Once a table has it, SQLite picks new rowids at random. */
     private static final long LARGEST_ROWID = Long.MAX_VALUE;
-
-    private final SQLiteConnection connection;
-    private final JdbcTemplate jdbc;
-    private final List<String> notes;
-
-    /**
-     * Creates the repair.
-     *
-     * @param notes receives notes on what was changed and what can't be used
-     */
-    SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String> notes) {
-        this.connection = connection;
-        this.jdbc = jdbc;
-        this.notes = notes;
-    }
 
     /**
      * Checks every object of the schema, and repairs what it can.

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a trial restore to prove that a backup is good. The newest copy must match its recorded hash. The previous copy
  * plus the log must give the same content. The log after the newest copy must apply to its end. Not thread-safe.
+ *
+ * @param file a scratch file; it must not exist, and is deleted afterwards
  */
-public final class RestoreTrial {
+public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progress, Path file) {
 
     /**
      * The result of a successful trial.
@@ -28,23 +30,6 @@ public final class RestoreTrial {
      */
     public record Result(
             Branch branch, CopyName copy, @Nullable CopyName from) {}
-
-    private final Place place;
-    private final BackupOrigin here;
-    private final RestoreProgress progress;
-    private final Path file;
-
-    /**
-     * Prepares a trial.
-     *
-     * @param file a scratch file; it must not exist, and is deleted afterwards
-     */
-    public RestoreTrial(Place place, BackupOrigin here, RestoreProgress progress, Path file) {
-        this.place = place;
-        this.here = here;
-        this.progress = progress;
-        this.file = file;
-    }
 
     /**
      * Runs the trial on the newest copy of a branch.

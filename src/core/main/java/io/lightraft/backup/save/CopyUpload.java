@@ -18,27 +18,14 @@ import java.util.concurrent.TimeUnit;
 /**
  * Stores a copy of the database in the backup: hashes, compresses and uploads it, then runs a trial restore. This takes
  * a lot of CPU, so it runs in a child process where possible, see {@link CopyProcess}.
+ *
+ * @param origin the cluster and release that the copy comes from
+ * @param folder the backup folder that gets the copy
  */
-public final class CopyUpload {
+public record CopyUpload(Place place, BackupOrigin origin, String folder) {
 
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long MAX_WAIT_MILLIS = 120_000;
-
-    private final Place place;
-    private final BackupOrigin origin;
-    private final String folder;
-
-    /**
-     * Prepares an upload.
-     *
-     * @param origin the cluster and release that the copy comes from
-     * @param folder the backup folder that gets the copy
-     */
-    public CopyUpload(Place place, BackupOrigin origin, String folder) {
-        this.place = place;
-        this.origin = origin;
-        this.folder = folder;
-    }
 
     /**
      * Hashes the copy and stores it at the place.

@@ -23,17 +23,7 @@ import java.util.stream.Stream;
  * Steps 1 and 2 are harmless, so the request may end there. If it is repeated later, it continues where it stopped, as
  * each method works from the current members. Owned by the raft loop.
  */
-final class MemberReplacement {
-
-    private final Raft raft;
-    private final MembershipRules rules;
-    private final MemberRequest request;
-
-    MemberReplacement(Raft raft, MembershipRules rules, MemberRequest request) {
-        this.raft = raft;
-        this.rules = rules;
-        this.request = request;
-    }
+record MemberReplacement(Raft raft, MembershipRules rules, MemberRequest request) {
 
     /**
      * Step 1: returns the change that adds the missing learners.

@@ -19,23 +19,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
-/** Validates requests to change the members. The exceptions that it throws go to the client. Owned by the raft loop. */
-final class MembershipRules {
-
-    private final Raft raft;
-    private final Members members;
-    private final LongPredicate isConnected;
-
-    /**
-     * Creates a validator that checks against the core's current configuration.
-     *
-     * @param isConnected whether the member with this raft id is connected
-     */
-    MembershipRules(Raft raft, Members members, LongPredicate isConnected) {
-        this.raft = raft;
-        this.members = members;
-        this.isConnected = isConnected;
-    }
+/**
+ * Validates requests to change the members. The exceptions that it throws go to the client. Owned by the raft loop.
+ *
+ * @param isConnected whether the member with this raft id is connected
+ */
+record MembershipRules(Raft raft, Members members, LongPredicate isConnected) {
 
     /** The content of one membership entry: the changes, and the addresses that go with them. */
     record Step(List<Change> changes, List<Member> addresses) {}

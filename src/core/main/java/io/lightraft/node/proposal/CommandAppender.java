@@ -15,19 +15,8 @@ import java.util.function.LongSupplier;
  * Appends commands to the leader's log. Each gets a header with the values that must be the same on all nodes: this
  * node's clock, and a seed. Owned by the raft loop.
  */
-public final class CommandAppender implements ProposalIntake.Appender {
-
-    private final Raft raft;
-    private final NodeHealth health;
-    private final LongSupplier wallClockMillis;
-    private final SplittableRandom random;
-
-    public CommandAppender(Raft raft, NodeHealth health, LongSupplier wallClockMillis, SplittableRandom random) {
-        this.raft = raft;
-        this.health = health;
-        this.wallClockMillis = wallClockMillis;
-        this.random = random;
-    }
+public record CommandAppender(Raft raft, NodeHealth health, LongSupplier wallClockMillis, SplittableRandom random)
+        implements ProposalIntake.Appender {
 
     @Override
     public ProposalReply append(UUID source, long firstNumber, List<byte[]> commands) {

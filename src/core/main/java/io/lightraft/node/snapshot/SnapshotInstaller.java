@@ -31,8 +31,17 @@ import org.slf4j.LoggerFactory;
  *
  * The next start can always finish the installation, as a snapshot holds only what is committed. If the snapshot's file
  * is gone before step 2, the old state and log are still whole, and the leader sends another snapshot.
+ *
+ * @param stateMachine the same state as {@code stateFile}
+ * @param firstMembers the members, if this node starts a new cluster
  */
-public final class SnapshotInstaller {
+public record SnapshotInstaller(
+        SnapshotStore files,
+        DurableLog log,
+        StateFile stateFile,
+        StateMachine<?> stateMachine,
+        List<Member> firstMembers,
+        ApplyPause applyPause) {
 
     private static final Logger logger = LoggerFactory.getLogger(SnapshotInstaller.class);
 
@@ -48,34 +57,6 @@ public final class SnapshotInstaller {
 
         /** Finishes the current batch, runs the replacement, and resumes applying after the new state's index. */
         void replaceState(StateSwap replacement) throws IOException, InterruptedException;
-    }
-
-    private final SnapshotStore files;
-    private final DurableLog log;
-    private final StateFile stateFile;
-    private final StateMachine<?> stateMachine;
-    private final List<Member> firstMembers;
-    private final ApplyPause applyPause;
-
-    /**
-     * Creates the installer of one node.
-     *
-     * @param stateMachine the same state as {@code stateFile}
-     * @param firstMembers the members, if this node starts a new cluster
-     */
-    public SnapshotInstaller(
-            SnapshotStore files,
-            DurableLog log,
-            StateFile stateFile,
-            StateMachine<?> stateMachine,
-            List<Member> firstMembers,
-            ApplyPause applyPause) {
-        this.files = files;
-        this.log = log;
-        this.stateFile = stateFile;
-        this.stateMachine = stateMachine;
-        this.firstMembers = firstMembers;
-        this.applyPause = applyPause;
     }
 
     /** Makes an installer for a process that applies no entries. */

@@ -11,19 +11,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Receives snapshots from a leader. The core is told of one only when its file is complete, checked and on disk. */
-public final class SnapshotIntake implements SnapshotReceiver {
+public record SnapshotIntake(SnapshotStore files, StateFile state, FrameHandler core) implements SnapshotReceiver {
 
     private static final String INCOMING = "incoming.part";
-
-    private final SnapshotStore files;
-    private final StateFile state;
-    private final FrameHandler core;
-
-    public SnapshotIntake(SnapshotStore files, StateFile state, FrameHandler core) {
-        this.files = files;
-        this.state = state;
-        this.core = core;
-    }
 
     @Override
     public Path staging(Message.InstallSnapshot message) {

@@ -15,17 +15,10 @@ import org.springframework.web.server.ResponseStatusException;
  *   GET  /admin/backup   returns its status: see {@link BackupStatus}
  *   POST /admin/backup   starts a copy of the database and a trial restore; returns the current status
  * </pre>
+ *
+ * @param backup null if lightraft.toml configures no backup
  */
-final class BackupRoutes {
-
-    private final @Nullable ContinuousBackup backup;
-
-    /**
-     * @param backup null if lightraft.toml configures no backup
-     */
-    BackupRoutes(@Nullable ContinuousBackup backup) {
-        this.backup = backup;
-    }
+record BackupRoutes(@Nullable ContinuousBackup backup) {
 
     List<AdminRoute> all() {
         return List.of(

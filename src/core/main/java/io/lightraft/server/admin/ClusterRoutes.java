@@ -16,7 +16,7 @@ import org.springframework.web.server.ResponseStatusException;
  * The calls below {@code /admin} that the console needs: the state of all nodes, slow statements, and a token for eight
  * hours. Other programs may use them, too.
  */
-final class ClusterRoutes {
+record ClusterRoutes(ClusterView view, SessionTokens sessions) {
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record LoginResult(
@@ -24,14 +24,6 @@ final class ClusterRoutes {
             @Nullable String name,
             @Nullable String token,
             @Nullable String expires) {}
-
-    private final ClusterView view;
-    private final SessionTokens sessions;
-
-    ClusterRoutes(ClusterView view, SessionTokens sessions) {
-        this.view = view;
-        this.sessions = sessions;
-    }
 
     List<AdminRoute> all() {
         return List.of(

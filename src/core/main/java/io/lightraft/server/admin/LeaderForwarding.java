@@ -18,7 +18,7 @@ import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /** Forwards a request to the leader's http port, and returns its answer. */
-final class LeaderForwarding {
+record LeaderForwarding(Supplier<ReplicaStatus> status, NodeClient client) {
 
     /**
      * The header that counts how often a request was forwarded. Nodes that disagree about the leader must not pass it
@@ -28,14 +28,6 @@ final class LeaderForwarding {
 
     private static final int MAX_HOPS = 2;
     private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
-
-    private final Supplier<ReplicaStatus> status;
-    private final NodeClient client;
-
-    LeaderForwarding(Supplier<ReplicaStatus> status, NodeClient client) {
-        this.status = status;
-        this.client = client;
-    }
 
     /** @param here answers the request when this node is the leader */
     ServerResponse filter(ServerRequest request, HandlerFunction<ServerResponse> here) throws Exception {

@@ -15,15 +15,7 @@ import tools.jackson.databind.JsonNode;
  * this node's view of them. POST changes the settings in the body, and returns all of them once the change is in force
  * here. Changes go through the log, so any node accepts them.
  */
-final class SettingsRoutes {
-
-    private final Supplier<Map<String, Long>> settings;
-    private final BiConsumer<Map<String, Long>, Duration> change;
-
-    SettingsRoutes(Supplier<Map<String, Long>> settings, BiConsumer<Map<String, Long>, Duration> change) {
-        this.settings = settings;
-        this.change = change;
-    }
+record SettingsRoutes(Supplier<Map<String, Long>> settings, BiConsumer<Map<String, Long>, Duration> change) {
 
     List<AdminRoute> all() {
         return List.of(

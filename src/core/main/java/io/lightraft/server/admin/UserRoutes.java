@@ -13,7 +13,7 @@ import org.springframework.http.HttpMethod;
 import tools.jackson.databind.JsonNode;
 
 /** {@code /admin/users}: manages users and their tokens. Changes go through the log, so any node accepts them. */
-final class UserRoutes {
+record UserRoutes(Users users) {
 
     private static final int USUAL_DAYS = 365;
     private static final int MAX_DAYS = 36_500;
@@ -26,12 +26,6 @@ final class UserRoutes {
     record TokenInfo(String id, String expires) {}
 
     record NewToken(String token) {}
-
-    private final Users users;
-
-    UserRoutes(Users users) {
-        this.users = users;
-    }
 
     List<AdminRoute> all() {
         return List.of(

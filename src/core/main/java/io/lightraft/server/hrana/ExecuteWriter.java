@@ -6,13 +6,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /** Writes the result of a single statement as JSON. */
-final class ExecuteWriter implements StepSink {
-
-    private final JsonGenerator json;
-
-    ExecuteWriter(JsonGenerator json) {
-        this.json = json;
-    }
+record ExecuteWriter(JsonGenerator json) implements StepSink {
 
     @Override
     public void columns(int step, List<Column> columns) {

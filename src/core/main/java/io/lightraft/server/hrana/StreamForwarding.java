@@ -20,21 +20,11 @@ import okhttp3.Headers;
 import okhttp3.Response;
 
 /** Forwards requests to the node that has their stream, and returns the replies. Thread-safe. */
-final class StreamForwarding {
+record StreamForwarding(Supplier<ReplicaStatus> status, NodeClient client, ClientWatch clients) {
 
     private static final String FORWARDED = "Lightraft-Forwarded";
 
     private static final int PIECE_BYTES = 8192;
-
-    private final Supplier<ReplicaStatus> status;
-    private final ClientWatch clients;
-    private final NodeClient client;
-
-    StreamForwarding(Supplier<ReplicaStatus> status, NodeClient client, ClientWatch clients) {
-        this.status = status;
-        this.client = client;
-        this.clients = clients;
-    }
 
     /**
      * Forwards a request to a node, and copies its reply to the response.

@@ -20,8 +20,19 @@ import tools.jackson.core.exc.JacksonIOException;
 /**
  * Handles a {@code POST} to a Hrana stream: finds the stream, here or on another node, answers the request, and keeps the
  * stream for the next one.
+ *
+ * @param contentType the content type of the replies; clients compare the whole string
+ * @param keepsStreams whether the replies have a baton, with which a client can continue its stream
  */
-final class StreamHandler implements HttpRequestHandler {
+record StreamHandler(
+        ReplyWriter.Kind kind,
+        String contentType,
+        boolean keepsStreams,
+        ClientStreams streams,
+        StreamForwarding forwarding,
+        BodyReader bodies,
+        ClientWatch clients)
+        implements HttpRequestHandler {
 
     /** Clients that are answered within this time are not checked for having hung up. */
     private static final long PATIENT_NANOS = 100_000_000;
@@ -32,37 +43,6 @@ final class StreamHandler implements HttpRequestHandler {
      * error status stops clients from going on outside the transaction that they believe is open.
      */
     private static final String V3_PREFIX = "/v3/";
-
-    private final ReplyWriter.Kind kind;
-    private final String contentType;
-    private final boolean keepsStreams;
-    private final ClientStreams streams;
-    private final StreamForwarding forwarding;
-    private final BodyReader bodies;
-    private final ClientWatch clients;
-
-    /**
-     * Creates the handler for one kind of request.
-     *
-     * @param contentType the content type of the replies; clients compare the whole string
-     * @param keepsStreams whether the replies have a baton, with which a client can continue its stream
-     */
-    StreamHandler(
-            ReplyWriter.Kind kind,
-            String contentType,
-            boolean keepsStreams,
-            ClientStreams streams,
-            StreamForwarding forwarding,
-            BodyReader bodies,
-            ClientWatch clients) {
-        this.kind = kind;
-        this.contentType = contentType;
-        this.keepsStreams = keepsStreams;
-        this.streams = streams;
-        this.forwarding = forwarding;
-        this.bodies = bodies;
-        this.clients = clients;
-    }
 
     @Override
     public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {

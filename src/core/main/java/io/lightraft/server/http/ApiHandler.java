@@ -7,19 +7,11 @@ import java.util.Set;
 import org.springframework.web.HttpRequestHandler;
 
 /** Handles requests to one endpoint: checks the query string and the method, then calls the endpoint. */
-final class ApiHandler implements HttpRequestHandler {
+record ApiHandler(Set<String> methods, Endpoint endpoint) implements HttpRequestHandler {
 
     /** Answers the requests to one path. An exception before the reply is sent becomes a status. */
     interface Endpoint {
         void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException;
-    }
-
-    private final Set<String> methods;
-    private final Endpoint endpoint;
-
-    ApiHandler(Set<String> methods, Endpoint endpoint) {
-        this.methods = methods;
-        this.endpoint = endpoint;
     }
 
     @Override

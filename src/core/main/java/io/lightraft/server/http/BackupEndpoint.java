@@ -19,15 +19,9 @@ import org.springframework.util.StringUtils;
  * limit to some tables. {@code compress} gzips either form, and {@code vacuum} leaves out the space of deleted rows.
  * With {@code noleader} the backup may miss the latest writes, but a node that is cut off can send it, too.
  */
-final class BackupEndpoint implements ApiHandler.Endpoint {
+record BackupEndpoint(Backups backups) implements ApiHandler.Endpoint {
 
     private static final int BUFFER_BYTES = 64 << 10;
-
-    private final Backups backups;
-
-    BackupEndpoint(Backups backups) {
-        this.backups = backups;
-    }
 
     @Override
     public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {

@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code GET /status}, {@code /nodes} and {@code /leader}, by which rqlite's clients find the nodes of a cluster. For
  * people and monitoring there is {@code /actuator}.
  */
-final class NodeEndpoints {
+record NodeEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
 
     // The components have rqlite's field names.
 
@@ -75,14 +75,6 @@ final class NodeEndpoints {
             long applied_index,
             long last_log_index,
             long last_snapshot_index) {}
-
-    private final Supplier<ReplicaStatus> status;
-    private final SqlEngine engine;
-
-    NodeEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
-        this.status = status;
-        this.engine = engine;
-    }
 
     /**
      * {@code GET /status}. With {@code key=store.leader} it answers only that part, or an empty object if there is

@@ -13,15 +13,7 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 /** {@code /readyz} and {@code /livez}: report this node's health, with a line for each check. */
-final class ReadyEndpoints {
-
-    private final Supplier<ReplicaStatus> status;
-    private final SqlEngine engine;
-
-    ReadyEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
-        this.status = status;
-        this.engine = engine;
-    }
+record ReadyEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
 
     /** {@code GET /livez}: whether the node works, even without a leader. If it doesn't, a restart helps. */
     void live(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {

@@ -14,20 +14,10 @@ import java.io.Writer;
  * lightraft=!#    COMMIT will roll the transaction back
  * </pre>
  */
-final class Prompt {
+record Prompt(Session session, Failures failures, Writer out) {
 
     static final char BETWEEN_STATEMENTS = '=';
     static final char WITHIN_STATEMENT = '-';
-
-    private final Session session;
-    private final Failures failures;
-    private final Writer out;
-
-    Prompt(Session session, Failures failures, Writer out) {
-        this.session = session;
-        this.failures = failures;
-        this.out = out;
-    }
 
     void write(char lineEnd) throws IOException {
         boolean inTransaction = session.isInTransaction();

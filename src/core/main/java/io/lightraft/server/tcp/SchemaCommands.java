@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs {@code .tables} and {@code .schema}, without the tables of SQLite and Lightraft themselves. Confined to the session.
  */
-final class SchemaCommands {
+record SchemaCommands(SqlEngine engine, Session session, ShellSettings settings, Writer out) {
 
     private static final String TABLES_AND_VIEWS = "SELECT name FROM sqlite_schema WHERE type IN ('table', 'view')"
             + " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND (?1 = '' OR name LIKE ?1) ORDER BY name";
@@ -29,18 +29,6 @@ final class SchemaCommands {
 
     /** The options of sqlite3's {@code .schema}. They only change how it prints, and are ignored here. */
     private static final Pattern OPTIONS = Pattern.compile("^(--?(indent|nosys)\\b\\s*)+");
-
-    private final SqlEngine engine;
-    private final Session session;
-    private final ShellSettings settings;
-    private final Writer out;
-
-    SchemaCommands(SqlEngine engine, Session session, ShellSettings settings, Writer out) {
-        this.engine = engine;
-        this.session = session;
-        this.settings = settings;
-        this.out = out;
-    }
 
     /**
      * @param pattern a LIKE pattern for the names; empty for all tables

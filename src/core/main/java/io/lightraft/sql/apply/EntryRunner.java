@@ -32,19 +32,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Applies one entry of the log to the database, within an open transaction. Confined to the apply worker. */
-final class EntryRunner {
+record EntryRunner(OpenDatabase database) {
 
     private static final StatementResult PARTS_MISSING = new StatementResult.Failed(
             SqlErrors.NOT_DONE, "the write expired: its remaining parts did not arrive within an hour. Send it again.");
 
     private static final int KNOWS_REFUSED_STATEMENTS = 4;
     private static final int MAX_SHORT_TRANSACTION = 1_000;
-
-    private final OpenDatabase database;
-
-    EntryRunner(OpenDatabase database) {
-        this.database = database;
-    }
 
     /**
      * An entry, its decoded command, and what earlier attempts to apply it have found.

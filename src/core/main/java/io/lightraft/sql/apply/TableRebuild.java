@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * user ◄── post     _lightraft_dropped   post ──► (user)     post ──► user, once the new table has the name
  * </pre>
  */
-final class TableRebuild {
+record TableRebuild(WriteConnection writer, SessionCounts counts) {
 
     private static final String NAME = "_lightraft_dropped";
     private static final String AUTOMATIC_INDEX = "sqlite_autoindex_";
@@ -44,14 +44,6 @@ final class TableRebuild {
             + " WHERE f.\"table\" = ?1 COLLATE NOCASE)";
 
     private static final String IS_VIRTUAL = "type = 'table' AND rootpage = 0 AND name = ? COLLATE NOCASE";
-
-    private final WriteConnection writer;
-    private final SessionCounts counts;
-
-    TableRebuild(WriteConnection writer, SessionCounts counts) {
-        this.writer = writer;
-        this.counts = counts;
-    }
 
     /** Runs one statement as part of the command. */
     interface Run {
