@@ -4,6 +4,7 @@ import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReadPoint.Pending;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.table.CommandParts;
@@ -12,8 +13,6 @@ import io.lightraft.sql.text.NameDependencies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.NavigableMap;
@@ -84,12 +83,8 @@ final class PendingWrites {
 
     private static NameDependencies readSchema(ReadConnection reader) throws SQLException {
         NameDependencies read = new NameDependencies();
-        try (PreparedStatement select = reader.connection.prepareStatement(DEFINITIONS);
-                ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                read.add(row.getString(1), row.getString(2), row.getString(3));
-            }
-        }
+        Queries.forEach(
+                reader.connection, DEFINITIONS, row -> read.add(row.getString(1), row.getString(2), row.getString(3)));
         return read;
     }
 

@@ -1,6 +1,7 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.QuerySize;
@@ -11,8 +12,6 @@ import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -170,19 +169,14 @@ final class SchemaChecks {
     private static Schema read(ReadConnection reader, int version) throws SQLException {
         Map<String, String> definitions = new HashMap<>();
         Map<String, String> triggers = new HashMap<>();
-        try (PreparedStatement select = reader.connection.prepareStatement(DEFINITIONS);
-                ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                if (row.getString(1).equals("trigger")) {
-                    triggers.merge(
-                            row.getString(4).toLowerCase(Locale.ROOT),
-                            row.getString(3),
-                            (one, next) -> one + ";" + next);
-                } else {
-                    definitions.put(row.getString(2), row.getString(3));
-                }
+        Queries.forEach(reader.connection, DEFINITIONS, row -> {
+            if (row.getString(1).equals("trigger")) {
+                triggers.merge(
+                        row.getString(4).toLowerCase(Locale.ROOT), row.getString(3), (one, next) -> one + ";" + next);
+            } else {
+                definitions.put(row.getString(2), row.getString(3));
             }
-        }
+        });
         RelationSizes sizes = new RelationSizes(null, definitions);
         Map<String, Double> written = new HashMap<>();
         triggers.forEach((table, sql) -> written.put(table, QuerySize.of(sql, sizes)));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.connection.ViewColumns;
@@ -220,21 +221,14 @@ final class SqlDump {
     }
 
     private List<List<String>> texts(String query, String... parameter) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(query)) {
-            for (String value : parameter) {
-                select.setString(1, value);
-            }
-            List<List<String>> texts = new ArrayList<>();
-            try (ResultSet rows = select.executeQuery()) {
-                while (rows.next()) {
-                    List<String> row = new ArrayList<>();
-                    for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
-                        row.add(rows.getString(i));
-                    }
-                    texts.add(row);
-                }
-            }
-            return texts;
+        return Queries.list(connection, query, SqlDump::texts, (Object[]) parameter);
+    }
+
+    private static List<String> texts(ResultSet row) throws SQLException {
+        List<String> texts = new ArrayList<>();
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            texts.add(row.getString(i));
         }
+        return texts;
     }
 }

@@ -3,6 +3,7 @@ package io.lightraft.sql.apply;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.text.SqlHead;
@@ -77,14 +78,11 @@ record TableRebuild(WriteConnection writer, SessionCounts counts) {
     private StatementResult alter(Statement statement, SqlHead head, Run run) throws SQLException {
         Map<Long, String> referring = new TreeMap<>();
         if (head.table() != null && isRename(statement.sql())) {
-            try (PreparedStatement select = writer.connection().prepareStatement(REFERRING)) {
-                select.setString(1, head.table());
-                try (ResultSet rows = select.executeQuery()) {
-                    while (rows.next()) {
-                        referring.put(rows.getLong(1), rows.getString(2));
-                    }
-                }
-            }
+            Queries.forEach(
+                    writer.connection(),
+                    REFERRING,
+                    row -> referring.put(row.getLong(1), row.getString(2)),
+                    head.table());
         }
         StatementResult result = run.run(statement);
         if (referring.isEmpty() || result instanceof StatementResult.Failed) {
@@ -295,19 +293,8 @@ record TableRebuild(WriteConnection writer, SessionCounts counts) {
         return "CREATE TABLE " + NAME + renamed.substring(tokens.get(columns).start());
     }
 
-    private List<String> texts(String query, String... parameters) throws SQLException {
-        List<String> texts = new ArrayList<>();
-        try (PreparedStatement select = writer.connection().prepareStatement(query)) {
-            for (int i = 0; i < parameters.length; i++) {
-                select.setString(i + 1, parameters[i]);
-            }
-            try (ResultSet rows = select.executeQuery()) {
-                while (rows.next()) {
-                    texts.add(rows.getString(1));
-                }
-            }
-        }
-        return texts;
+    private List<String> texts(String query, Object... parameters) throws SQLException {
+        return Queries.list(writer.connection(), query, row -> row.getString(1), parameters);
     }
 
     private void execute(String sql) throws SQLException {

@@ -10,7 +10,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.slf4j.Logger;
@@ -233,14 +232,10 @@ public final class SqliteConnections {
     public record Instruction(String opcode, int p3, String p4, int p5) {}
 
     public static List<Instruction> program(SQLiteConnection connection, String sql) throws SQLException {
-        List<Instruction> program = new ArrayList<>();
-        try (PreparedStatement explain = connection.prepareStatement("EXPLAIN " + sql);
-                ResultSet rows = explain.executeQuery()) {
-            while (rows.next()) {
-                program.add(new Instruction(
-                        rows.getString("opcode"), rows.getInt("p3"), "" + rows.getString("p4"), rows.getInt("p5")));
-            }
-        }
-        return program;
+        return Queries.list(
+                connection,
+                "EXPLAIN " + sql,
+                row -> new Instruction(
+                        row.getString("opcode"), row.getInt("p3"), "" + row.getString("p4"), row.getInt("p5")));
     }
 }

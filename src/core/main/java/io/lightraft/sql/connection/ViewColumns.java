@@ -3,10 +3,7 @@ package io.lightraft.sql.connection;
 import io.lightraft.sql.command.SqlErrors;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Keeps PRAGMA table_list cheap. That pragma prepares a query on each view whose columns are not known yet, which takes
@@ -35,14 +32,7 @@ public final class ViewColumns {
      * next schema change.
      */
     public static void learn(Connection connection) throws SQLException {
-        List<String> views = new ArrayList<>();
-        try (PreparedStatement select = connection.prepareStatement(VIEWS);
-                ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                views.add(row.getString(1));
-            }
-        }
-        for (String view : views) {
+        for (String view : Queries.list(connection, VIEWS, row -> row.getString(1))) {
             try (PreparedStatement select = connection.prepareStatement(COLUMNS)) {
                 select.setString(1, view);
                 select.executeQuery().close();

@@ -2,6 +2,7 @@ package io.lightraft.sql.guard;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.function.LongTextFunctions;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
@@ -232,20 +233,16 @@ public final class LongTexts {
      * @param others receives the definitions without such calls
      */
     private void read(String query, Map<String, Integer> found, Map<String, String> others) throws SQLException {
-        try (PreparedStatement select = ((Connection) connection).prepareStatement(query);
-                ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                String name = FROM_A_QUOTE_ON
-                        .matcher(AsciiCase.lower(row.getString(1)))
-                        .replaceFirst("");
-                int callLimit = callLimit(row.getString(2), functions);
-                if (callLimit > 0) {
-                    found.merge(name, callLimit, Math::min);
-                } else {
-                    others.merge(name, row.getString(2), String::concat);
-                }
+        Queries.forEach(connection, query, row -> {
+            String name =
+                    FROM_A_QUOTE_ON.matcher(AsciiCase.lower(row.getString(1))).replaceFirst("");
+            int callLimit = callLimit(row.getString(2), functions);
+            if (callLimit > 0) {
+                found.merge(name, callLimit, Math::min);
+            } else {
+                others.merge(name, row.getString(2), String::concat);
             }
-        }
+        });
     }
 
     private static int shorter(int a, int b) {

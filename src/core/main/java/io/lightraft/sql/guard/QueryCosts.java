@@ -1,10 +1,9 @@
 package io.lightraft.sql.guard;
 
+import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.QueryCost;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,17 +43,14 @@ public final class QueryCosts {
         views.clear();
         relations.clear();
         queries.clear();
-        try (PreparedStatement select = connection.prepareStatement(DEFINITIONS);
-                ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                String name = AsciiCase.lower(row.getString(1));
-                if (row.getBoolean(3)) {
-                    views.put(name, row.getString(2));
-                } else { // a generated column may make the call
-                    relations.put(name, new QueryCost(0, true));
-                }
+        Queries.forEach(connection, DEFINITIONS, row -> {
+            String name = AsciiCase.lower(row.getString(1));
+            if (row.getBoolean(3)) {
+                views.put(name, row.getString(2));
+            } else { // a generated column may make the call
+                relations.put(name, new QueryCost(0, true));
             }
-        }
+        });
     }
 
     public QueryCost of(String sql) throws SQLException {

@@ -1,5 +1,6 @@
 package io.lightraft.sql.guard;
 
+import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.WrittenTables;
@@ -117,12 +118,7 @@ public final class ShadowTables {
     private static Set<String> names(Connection connection) throws SQLException {
         ViewColumns.learn(connection);
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        try (PreparedStatement select = connection.prepareStatement(FIND);
-                ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                names.add(row.getString(1));
-            }
-        }
+        Queries.forEach(connection, FIND, row -> names.add(row.getString(1)));
         return names;
     }
 }
