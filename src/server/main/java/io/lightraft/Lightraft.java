@@ -50,9 +50,7 @@ public final class Lightraft {
         // Commands print their own progress. The log output of a node's components would get mixed into it.
         LoggingSystem.get(Lightraft.class.getClassLoader()).setLogLevel(LoggingSystem.ROOT_LOGGER_NAME, LogLevel.WARN);
         FutureTask<Integer> task = new FutureTask<>(() -> Commands.run(System.out, System.err, SETTINGS, args));
-        Thread thread = new Thread(null, task, "command", DaemonThreads.STACK_BYTES);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.create("command", task).start();
         return task.get();
     }
 

@@ -18,14 +18,20 @@ public record DaemonThreads(NodeId nodeId, String name) implements ThreadFactory
 
     @Override
     public Thread newThread(Runnable task) {
-        Thread thread = new Thread(
-                null,
-                () -> {
-                    MDC.put("node", nodeId.toString());
-                    task.run();
-                },
-                "n" + nodeId + "-" + name,
-                STACK_BYTES);
+        return create("n" + nodeId + "-" + name, () -> {
+            MDC.put("node", nodeId.toString());
+            task.run();
+        });
+    }
+
+    /** Returns a factory for the threads of a component that doesn't know its node. */
+    public static ThreadFactory named(String name) {
+        return task -> create(name, task);
+    }
+
+    /** Creates a thread without a node id, and doesn't start it. */
+    public static Thread create(String name, Runnable task) {
+        Thread thread = new Thread(null, task, name, STACK_BYTES);
         thread.setDaemon(true);
         // Don't inherit the caller's class loader: a web server that stops would report the thread as a leak.
         thread.setContextClassLoader(DaemonThreads.class.getClassLoader());

@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
@@ -88,11 +89,8 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         stuck = new StuckReaders(machine.file());
         // Not fair: with a fair semaphore, every read under load would wait for another thread to wake up.
         free = new Semaphore(size);
-        clock = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "read-deadlines-" + machine.file().getFileName());
-            thread.setDaemon(true);
-            return thread;
-        });
+        clock = new ScheduledThreadPoolExecutor(
+                1, DaemonThreads.named("read-deadlines-" + machine.file().getFileName()));
         RepeatedTask.start(clock, this::watch, POLL_MILLIS, POLL_MILLIS);
         machine.addUser(this);
     }

@@ -35,12 +35,7 @@ final class StuckReaders {
 
     StuckReaders(Path file) {
         this.file = file;
-        threads = Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(null, task, "read-" + file.getFileName(), DaemonThreads.STACK_BYTES);
-            thread.setDaemon(true);
-            thread.setContextClassLoader(StuckReaders.class.getClassLoader());
-            return thread;
-        });
+        threads = Executors.newCachedThreadPool(DaemonThreads.named("read-" + file.getFileName()));
     }
 
     /** The threads for work that may get stuck. They end when they are idle. */

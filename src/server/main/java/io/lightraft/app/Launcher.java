@@ -9,6 +9,7 @@ import io.lightraft.app.start.Preflight;
 import io.lightraft.app.start.StartOptions;
 import io.lightraft.app.start.StartupFailure;
 import io.lightraft.app.start.ThisMachine;
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Deadline;
@@ -272,14 +273,10 @@ public final class Launcher {
 
     private static Thread closer(Node node) {
         NodeId id = node.config().id();
-        Thread thread = new Thread(
-                () -> {
-                    MDC.put("node", id.toString());
-                    log.info("stopping");
-                    node.stop();
-                },
-                "node-" + id + "-stop");
-        thread.setDaemon(true);
-        return thread;
+        return DaemonThreads.create("node-" + id + "-stop", () -> {
+            MDC.put("node", id.toString());
+            log.info("stopping");
+            node.stop();
+        });
     }
 }

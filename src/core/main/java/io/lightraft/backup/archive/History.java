@@ -1,6 +1,7 @@
 package io.lightraft.backup.archive;
 
 import io.lightraft.backup.store.api.Place;
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.raft.api.Entry;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -28,11 +29,7 @@ public final class History implements AutoCloseable {
 
     private final Place place;
     private final Branch branch;
-    private final ExecutorService readers = Executors.newFixedThreadPool(READ_AHEAD, task -> {
-        Thread thread = new Thread(task, "read-ahead");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService readers = Executors.newFixedThreadPool(READ_AHEAD, DaemonThreads.named("read-ahead"));
     private final Deque<Prefetch> ahead = new ArrayDeque<>();
     private final Set<PieceName> unusable = new HashSet<>();
     private final long termBefore;

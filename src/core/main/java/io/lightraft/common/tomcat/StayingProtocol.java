@@ -1,5 +1,6 @@
 package io.lightraft.common.tomcat;
 
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.RepeatedTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,12 +29,6 @@ public final class StayingProtocol extends Http11NioProtocol {
 
     private static final int DEFAULT_STAY_MILLIS = 20;
     private static final int IDLE_TIMEOUT_SECONDS = 60;
-
-    /**
-     * The stack size of worker threads. Requests run SQL, and SQLite needs more than Java's default. The space is only
-     * reserved.
-     */
-    private static final long STACK_BYTES = 16_000L << 10;
 
     private final Endpoint endpoint;
 
@@ -86,7 +81,7 @@ public final class StayingProtocol extends Http11NioProtocol {
             RepeatedTask.start(getUtilityExecutor(), new IdleConnections(this), pause, pause);
         }
 
-        /** Creates the threads as Tomcat does, with a larger stack. */
+        /** Creates the threads as Tomcat does, with a larger stack, because requests run SQL. */
         @Override
         public void createExecutor() {
             AtomicInteger number = new AtomicInteger();
@@ -94,7 +89,7 @@ public final class StayingProtocol extends Http11NioProtocol {
             ThreadPoolExecutor workers = new ThreadPoolExecutor(
                     getMinSpareThreads(), getMaxThreads(), IDLE_TIMEOUT_SECONDS, TimeUnit.SECONDS, queue, task -> {
                         Thread thread = new TaskThread(
-                                null, task, getName() + "-exec-" + number.incrementAndGet(), STACK_BYTES);
+                                null, task, getName() + "-exec-" + number.incrementAndGet(), DaemonThreads.STACK_BYTES);
                         thread.setDaemon(getDaemon());
                         return thread;
                     });

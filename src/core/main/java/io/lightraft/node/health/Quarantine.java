@@ -1,5 +1,6 @@
 package io.lightraft.node.health;
 
+import io.lightraft.common.DaemonThreads;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -95,8 +96,6 @@ public final class Quarantine {
 
     /** Saves the reason on a separate thread, because the raft loop must not wait for a disk. */
     private void save(@Nullable String why) {
-        Thread thread = new Thread(() -> saver.accept(why), "quarantine");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.create("quarantine", () -> saver.accept(why)).start();
     }
 }

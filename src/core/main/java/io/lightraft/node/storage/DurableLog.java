@@ -1,5 +1,6 @@
 package io.lightraft.node.storage;
 
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.node.storage.segment.DiskFullException;
 import io.lightraft.node.storage.segment.DurableState;
 import io.lightraft.node.storage.segment.LogBatch;
@@ -86,11 +87,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
                 10,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                task -> {
-                    Thread thread = new Thread(task, "log-" + identity.nodeId());
-                    thread.setDaemon(true);
-                    return thread;
-                },
+                DaemonThreads.named("log-" + identity.nodeId()),
                 new ThreadPoolExecutor.DiscardPolicy());
         maintenance.allowCoreThreadTimeOut(true);
         return open(DiskFiles.open(directory), identity, options, maintenance);

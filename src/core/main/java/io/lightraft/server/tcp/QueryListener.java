@@ -1,5 +1,6 @@
 package io.lightraft.server.tcp;
 
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.tls.RefusedCertificates;
 import io.lightraft.node.api.Deadline;
@@ -23,7 +24,6 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.MDC;
 
 /**
  * The port for people with nc: SQL in, tables out. Each client has a session of its own, and none can block another,
@@ -96,13 +96,7 @@ public final class QueryListener {
     }
 
     private static Thread start(NodeId nodeId, String name, Runnable work) {
-        Thread thread = new Thread(
-                () -> {
-                    MDC.put("node", nodeId.toString());
-                    work.run();
-                },
-                "n" + nodeId + "-nc-" + name);
-        thread.setDaemon(true);
+        Thread thread = new DaemonThreads(nodeId, "nc-" + name).newThread(work);
         thread.start();
         return thread;
     }

@@ -34,9 +34,7 @@ final class SessionThreads {
         waiting = new SimpleAsyncTaskExecutor("n" + nodeId + "-nc-") {
             @Override
             public Thread createThread(Runnable session) {
-                Thread thread = new Thread(getThreadGroup(), session, nextThreadName(), DaemonThreads.STACK_BYTES);
-                thread.setDaemon(true);
-                return thread;
+                return DaemonThreads.create(nextThreadName(), session);
             }
         };
         waiting.setVirtualThreads(VIRTUAL);

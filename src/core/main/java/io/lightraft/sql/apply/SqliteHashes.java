@@ -107,15 +107,10 @@ public final class SqliteHashes implements StateHashes, FileUser {
         SqliteConnections.execute(snapshot, "SELECT applied_index FROM _lightraft_state"); // opens the snapshot
         snapshots.add(snapshot);
         String node = MDC.get("node");
-        Thread thread = new Thread(
-                null,
-                () -> {
-                    MDC.put("node", node);
-                    hash(snapshot, index);
-                },
-                "content-hash-" + database.file().getFileName(),
-                DaemonThreads.STACK_BYTES);
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.create("content-hash-" + database.file().getFileName(), () -> {
+            MDC.put("node", node);
+            hash(snapshot, index);
+        });
         thread.start();
     }
 

@@ -67,8 +67,7 @@ final class SharedWriter implements AutoCloseable {
     SharedWriter(TransactionConnections connections, WriteGate gate, String name) {
         this.connections = connections;
         this.gate = gate;
-        thread = new Thread(null, this::loop, name, DaemonThreads.STACK_BYTES);
-        thread.setDaemon(true);
+        thread = DaemonThreads.create(name, this::loop);
         gate.onWanted(this::leaveIfWanted);
     }
 

@@ -142,9 +142,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     }
 
     private Thread thread(Runnable task, String name) {
-        Thread thread = new Thread(null, task, name + machine.file().getFileName(), DaemonThreads.STACK_BYTES);
-        thread.setDaemon(true);
-        return thread;
+        return DaemonThreads.create(name + machine.file().getFileName(), task);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.lightraft.backup.save.CopyUpload;
 import io.lightraft.backup.store.Places;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.cli.command.ExitCode;
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.NativeLibrary;
@@ -68,21 +69,18 @@ public final class UploadCopyCommand extends ArchiveCommand {
      * node exits, even if it is killed.
      */
     private static void endWithNode(Path file, Path scratch) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        while (System.in.read() >= 0) {
-                            // The node sends nothing.
-                        }
-                    } catch (IOException e) {
-                        // A read error also means that the node is gone.
-                    }
-                    delete(file);
-                    delete(scratch);
-                    Runtime.getRuntime().halt(ExitCode.FAILED);
-                },
-                "node-watch");
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.create("node-watch", () -> {
+            try {
+                while (System.in.read() >= 0) {
+                    // The node sends nothing.
+                }
+            } catch (IOException e) {
+                // A read error also means that the node is gone.
+            }
+            delete(file);
+            delete(scratch);
+            Runtime.getRuntime().halt(ExitCode.FAILED);
+        });
         thread.start();
     }
 
