@@ -31,7 +31,12 @@ public final class Disks {
     public static void publish(Path finished, Path file) throws IOException {
         sync(finished);
         rename(finished, file);
-        sync(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+        sync(directoryOf(file));
+    }
+
+    /** Returns the directory that a file is in, or will be, even if its path is only a file name. */
+    public static Path directoryOf(Path file) {
+        return Objects.requireNonNull(file.toAbsolutePath().getParent(), () -> file + " has no parent directory");
     }
 
     /** Returns how many bytes this process can still use on the disk of an existing file or directory. */
@@ -42,6 +47,11 @@ public final class Disks {
     /** Like {@link #freeBytes}, but cheaper, and 0 if the answer is unknown. */
     public static long freeBytesOrZero(Path path) {
         return path.toFile().getUsableSpace();
+    }
+
+    /** Like {@link #freeBytesOrZero}, for the directory of a file that may not exist yet. */
+    public static long freeBytesBeside(Path file) {
+        return freeBytesOrZero(directoryOf(file));
     }
 
     /** Returns whether a directory has space for a file, and the reserve on top. */

@@ -10,6 +10,7 @@ import io.lightraft.app.meter.TransactionMeters;
 import io.lightraft.app.meter.TransportMeters;
 import io.lightraft.backup.save.BackupStatus;
 import io.lightraft.backup.save.ContinuousBackup;
+import io.lightraft.common.Disks;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.health.Quarantine;
@@ -25,7 +26,6 @@ import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.RequestLog;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Instant;
@@ -130,7 +130,7 @@ class ManagementConfiguration {
     @Bean
     HealthIndicator diskSpaceHealthIndicator(SqliteStateMachine stateMachine) {
         return new DiskSpaceHealthIndicator(
-                Directories.of(stateMachine.file()).toFile(), DataSize.ofMegabytes(MIN_FREE_MEGABYTES));
+                Disks.directoryOf(stateMachine.file()).toFile(), DataSize.ofMegabytes(MIN_FREE_MEGABYTES));
     }
 
     /** {@code certificates} in /actuator/health. Never DOWN: a certificate that expires tomorrow works today. */

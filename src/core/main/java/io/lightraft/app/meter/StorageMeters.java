@@ -1,9 +1,9 @@
 package io.lightraft.app.meter;
 
+import io.lightraft.common.Disks;
 import io.lightraft.node.Replica;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.storage.DurableLog;
-import io.lightraft.sql.connection.Directories;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -33,7 +33,7 @@ public record StorageMeters(Replica<?> replica, Snapshots snapshots, DurableLog 
                 .baseUnit(BaseUnits.BYTES)
                 .description("Size of the SQLite file and its write-ahead log")
                 .register(registry);
-        Gauge.builder("lightraft.disk.free", database, Directories::freeBytes)
+        Gauge.builder("lightraft.disk.free", database, Disks::freeBytesBeside)
                 .baseUnit(BaseUnits.BYTES)
                 .description("Free space on the disk of the SQLite file")
                 .register(registry);

@@ -1,7 +1,7 @@
 package io.lightraft.backup.archive;
 
+import io.lightraft.common.Disks;
 import io.lightraft.sql.apply.DatabaseCopies;
-import io.lightraft.sql.connection.Directories;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -62,7 +62,7 @@ public record Copy(BackupOrigin origin, long index, long term, long bytes) {
     static Copy readFrom(InputStream stream, Path file, Watcher watcher) throws IOException {
         try (DataInputStream in = PackedFile.open(stream, KIND)) {
             Copy head = PackedFile.head(in, Copy.class);
-            DatabaseCopies.checkDiskSpace(head.bytes(), Directories.of(file));
+            DatabaseCopies.checkDiskSpace(head.bytes(), Disks.directoryOf(file));
             try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
                 return head.unpack(in, out, watcher);
             }

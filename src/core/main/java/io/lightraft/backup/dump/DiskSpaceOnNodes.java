@@ -2,7 +2,6 @@ package io.lightraft.backup.dump;
 
 import io.lightraft.common.Disks;
 import io.lightraft.common.NodeId;
-import io.lightraft.sql.connection.Directories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -49,7 +48,7 @@ public record DiskSpaceOnNodes(Supplier<List<Disk>> members) {
      * @throws IOException if this node lacks space, or so many others do that no write could be committed
      */
     List<String> check(Path file) throws IOException {
-        Path directory = Directories.of(file);
+        Path directory = Disks.directoryOf(file);
         List<Disk> disks = members.get();
         long bytes = Files.size(file);
         long room = Disks.freeBytes(directory) - MIN_FREE_DISK_BYTES;

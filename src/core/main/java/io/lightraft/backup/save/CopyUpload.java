@@ -7,8 +7,8 @@ import io.lightraft.backup.archive.Copy;
 import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.restore.RestoreTrial;
 import io.lightraft.backup.store.api.Place;
+import io.lightraft.common.Disks;
 import io.lightraft.sql.apply.DetachedState;
-import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.table.AppliedState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ public record CopyUpload(Place place, BackupOrigin origin, String folder) {
 
     /** Runs a trial restore up to the newest copy, and stores the proof at the place. */
     public void prove(Path scratch) throws IOException {
-        SpareDiskSpace room = new SpareDiskSpace(Directories.of(scratch));
+        SpareDiskSpace room = new SpareDiskSpace(Disks.directoryOf(scratch));
         RestoreTrial trial = new RestoreTrial(place, origin, (what, done, of) -> room.check(), scratch);
         Branch branch = Archive.read(place)
                 .find(folder)

@@ -1,8 +1,8 @@
 package io.lightraft.server.console;
 
+import io.lightraft.common.Disks;
 import io.lightraft.node.api.HealthVerdict;
 import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.latency.Latencies;
 import java.io.File;
 import java.io.IOException;
@@ -89,7 +89,7 @@ public final class NodeReporter {
         HealthVerdict health = HealthVerdict.of(now);
         Findings known = surroundings.get();
         WriteRate.Rate rate = writes.sample();
-        File disk = Directories.of(database).toFile();
+        File disk = Disks.directoryOf(database).toFile();
         return new NodeReport(
                 now.nodeId(),
                 NodeReporter.class.getPackage().getImplementationVersion(),
@@ -104,7 +104,7 @@ public final class NodeReporter {
                 rate == null ? null : rate.perSecond(),
                 rate == null ? null : rate.slowestMillis(),
                 disk.getTotalSpace(),
-                Directories.freeBytes(database),
+                Disks.freeBytesBeside(database),
                 database.toFile().length() + new File(database + "-wal").length(),
                 logBytes.getAsLong(),
                 known.certificateDaysLeft(),

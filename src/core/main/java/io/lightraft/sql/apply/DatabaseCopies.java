@@ -4,7 +4,6 @@ import io.lightraft.common.Disks;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
-import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StandIns;
@@ -43,7 +42,7 @@ public final class DatabaseCopies {
      * within one read snapshot: a backup in several steps would restart on every write.
      */
     static StateMachine.AppliedPosition copy(Path file, Path target, ClusterLimits limits) throws IOException {
-        checkDiskSpace(Files.size(file), Directories.of(target));
+        checkDiskSpace(Files.size(file), Disks.directoryOf(target));
         try (SQLiteConnection source = SqliteConnections.openReader(file, limits)) {
             int code = source.getDatabase().backup("main", target.toString(), null, 0, 0, WHOLE_FILE);
             if (code != 0) {
@@ -79,7 +78,7 @@ public final class DatabaseCopies {
             long pageBytes = SqliteConnections.number(pragmas, "PRAGMA page_size");
             long pages = SqliteConnections.number(pragmas, "PRAGMA page_count");
             long freePages = SqliteConnections.number(pragmas, "PRAGMA freelist_count");
-            checkDiskSpace((pages - freePages) * pageBytes, Directories.of(target));
+            checkDiskSpace((pages - freePages) * pageBytes, Disks.directoryOf(target));
             checkIndexOrder(pragmas, file);
             new StandIns(source, StandIns.Behavior.COPY).run(() -> {
                 try (PreparedStatement vacuum = source.prepareStatement("VACUUM INTO ?")) {
@@ -244,7 +243,7 @@ public final class DatabaseCopies {
      */
     static void replace(Path file, Path replacement) throws IOException {
         Disks.rename(replacement, pending(file));
-        Disks.sync(Directories.of(file));
+        Disks.sync(Disks.directoryOf(file));
         finishReplacement(file);
     }
 
@@ -254,9 +253,9 @@ public final class DatabaseCopies {
             return;
         }
         deleteJournals(file);
-        Disks.sync(Directories.of(file));
+        Disks.sync(Disks.directoryOf(file));
         Disks.rename(pending(file), file);
-        Disks.sync(Directories.of(file));
+        Disks.sync(Disks.directoryOf(file));
     }
 
     private static Path pending(Path file) {

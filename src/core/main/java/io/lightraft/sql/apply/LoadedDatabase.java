@@ -6,7 +6,6 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
@@ -165,7 +164,7 @@ public final class LoadedDatabase {
     /** Converts an I/O failure. A full disk becomes SQLITE_FULL, so that the node waits for space as for any entry. */
     private SQLException failure(IOException cause) {
         try {
-            DatabaseCopies.checkDiskSpace(load.bytes(), Directories.of(file));
+            DatabaseCopies.checkDiskSpace(load.bytes(), Disks.directoryOf(file));
             return new SQLiteException(String.valueOf(cause.getMessage()), SQLiteErrorCode.SQLITE_IOERR);
         } catch (IOException full) {
             return new SQLiteException(String.valueOf(full.getMessage()), SQLiteErrorCode.SQLITE_FULL);

@@ -1,9 +1,9 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.common.Disks;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.connection.ClusterLimits;
-import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteAheadLog;
@@ -65,7 +65,7 @@ final class OpenDatabase {
     static OpenDatabase open(Path file, ClusterLimits seed) {
         WriteConnection writer = null;
         try {
-            Files.createDirectories(Directories.of(file));
+            Files.createDirectories(Disks.directoryOf(file));
             DatabaseCopies.finishReplacement(file);
             writer = new WriteConnection(file, seed);
             return new OpenDatabase(writer);

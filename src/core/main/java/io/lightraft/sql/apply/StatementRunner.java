@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.common.Disks;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
@@ -8,7 +9,6 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Cursor;
-import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.connection.ViewColumns;
@@ -416,7 +416,7 @@ final class StatementRunner implements AutoCloseable {
     }
 
     private boolean isDiskShort() {
-        return Directories.freeBytes(writer.file()) < MIN_FREE_DISK_BYTES;
+        return Disks.freeBytesBeside(writer.file()) < MIN_FREE_DISK_BYTES;
     }
 
     private StatementResult result(Statement statement, SqlHead head, Cursor cursor) throws SQLException {

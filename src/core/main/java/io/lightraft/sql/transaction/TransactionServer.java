@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.Disks;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.Deadline;
@@ -12,7 +13,6 @@ import io.lightraft.sql.activity.TransactionReport.Transaction;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.rowid.RowidReservations;
 import io.lightraft.sql.rowid.TransactionRowids;
@@ -352,7 +352,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      * the log and for others.
      */
     private boolean isDiskShort() {
-        long room = open.isEmpty() ? 0 : Directories.freeBytes(machine.file());
+        long room = open.isEmpty() ? 0 : Disks.freeBytesBeside(machine.file());
         return room > 0 && room < minFreeBytes;
     }
 

@@ -16,7 +16,6 @@ import io.lightraft.backup.store.api.PlaceSettings;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.common.Disks;
 import io.lightraft.sql.apply.DatabaseCopies;
-import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.NativeLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +75,7 @@ public final class RestoreCommand extends ArchiveCommand {
         if (Files.exists(file)) {
             throw new StartupException(file + " already exists; choose another name, or remove it first");
         }
-        Path directory = Directories.of(file);
+        Path directory = Disks.directoryOf(file);
         if (!Files.isDirectory(directory)) {
             throw new StartupException("no such directory: " + directory);
         }

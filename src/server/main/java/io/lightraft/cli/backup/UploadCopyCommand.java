@@ -8,8 +8,8 @@ import io.lightraft.backup.store.Places;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.Disks;
 import io.lightraft.sql.apply.DatabaseCopies;
-import io.lightraft.sql.connection.Directories;
 import io.lightraft.sql.connection.NativeLibrary;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ public final class UploadCopyCommand extends ArchiveCommand {
         endWithNode(file, scratch);
         try (Place place = Places.open(place(words.get(2)))) {
             BackupOrigin origin = BackupOrigin.here(cluster, lineage);
-            NativeLibrary.load(Directories.of(file));
+            NativeLibrary.load(Disks.directoryOf(file));
             CopyUpload upload = new CopyUpload(place, origin, words.get(1));
 
             if (clockMillis != null) {
