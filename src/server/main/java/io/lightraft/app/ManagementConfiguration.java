@@ -12,18 +12,14 @@ import io.lightraft.backup.save.BackupStatus;
 import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.common.Disks;
 import io.lightraft.node.Replica;
-import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.server.admin.AdminConfiguration;
-import io.lightraft.server.hrana.HranaApi;
 import io.lightraft.server.http.actuator.ActuatorConfiguration;
 import io.lightraft.server.http.actuator.ReadersHealth;
-import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.sql.ReaderPool;
-import io.lightraft.sql.RequestLog;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.TransactionServer;
@@ -31,7 +27,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.health.application.DiskSpaceHealthIndicator;
@@ -51,16 +46,17 @@ import org.springframework.util.unit.DataSize;
             "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
             "io.lightraft.embedded.LightraftAutoConfiguration"
         })
-@Import({ActuatorConfiguration.class, AdminConfiguration.class})
+@Import({
+    ActuatorConfiguration.class,
+    AdminConfiguration.class,
+    ReplicaMeters.class,
+    ClientMeters.class,
+    TransactionMeters.class
+})
 class ManagementConfiguration {
 
     /** With less free disk space a node's health is DOWN. This is also Spring Boot's default. */
     private static final int MIN_FREE_MEGABYTES = 10;
-
-    @Bean
-    MeterBinder replicaMeters(Supplier<ReplicaStatus> status) {
-        return new ReplicaMeters(status);
-    }
 
     @Bean
     MeterBinder storageMeters(
@@ -69,16 +65,6 @@ class ManagementConfiguration {
             DurableLog log,
             SqliteStateMachine stateMachine) {
         return new StorageMeters(replica, snapshots, log, stateMachine.file());
-    }
-
-    @Bean
-    MeterBinder clientMeters(RequestLog requests, QueryListener listener, HranaApi hrana) {
-        return new ClientMeters(requests, listener, hrana);
-    }
-
-    @Bean
-    MeterBinder transactionMeters(TransactionServer transactions) {
-        return new TransactionMeters(transactions);
     }
 
     @Bean
