@@ -17,10 +17,8 @@ final class BatchWriter implements StepSink {
     BatchWriter(JsonGenerator json) {
         this.json = json;
         Json.beginResponse(json, "batch");
-        json.writeName("result");
-        json.writeStartObject();
-        json.writeName("step_results");
-        json.writeStartArray();
+        json.writeObjectPropertyStart("result");
+        json.writeArrayPropertyStart("step_results");
     }
 
     @Override
@@ -54,8 +52,7 @@ final class BatchWriter implements StepSink {
     void finish(int steps) {
         writeNullsUpTo(steps);
         json.writeEndArray();
-        json.writeName("step_errors");
-        json.writeStartArray();
+        json.writeArrayPropertyStart("step_errors");
         for (int step = 0; step < steps; step++) {
             HranaError error = errors.get(step);
             if (error == null) {

@@ -122,8 +122,7 @@ final class Json {
     static void beginResponse(JsonGenerator json, String type) {
         json.writeStartObject();
         json.writeStringProperty("type", "ok");
-        json.writeName("response");
-        json.writeStartObject();
+        json.writeObjectPropertyStart("response");
         json.writeStringProperty("type", type);
     }
 
@@ -145,8 +144,7 @@ final class Json {
     static void beginResult(JsonGenerator json, List<Column> columns) {
         json.writeStartObject();
         writeColumns(json, columns);
-        json.writeName("rows");
-        json.writeStartArray();
+        json.writeArrayPropertyStart("rows");
     }
 
     static void endResult(JsonGenerator json, long rowsAffected, @Nullable Long insertedRowid) {
@@ -156,8 +154,7 @@ final class Json {
     }
 
     static void writeColumns(JsonGenerator json, List<Column> columns) {
-        json.writeName("cols");
-        json.writeStartArray();
+        json.writeArrayPropertyStart("cols");
         for (Column column : columns) {
             json.writeStartObject();
             json.writeStringProperty("name", column.name());

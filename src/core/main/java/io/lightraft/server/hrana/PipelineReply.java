@@ -42,8 +42,7 @@ final class PipelineReply implements ReplyWriter {
     @Override
     public void writeResults() throws IOException {
         json.writeStartObject();
-        json.writeName("results");
-        json.writeStartArray();
+        json.writeArrayPropertyStart("results");
         for (StreamRequest request : requests) {
             answer(request);
         }
@@ -115,10 +114,8 @@ final class PipelineReply implements ReplyWriter {
 
     private void write(ParsedStatement parsed, Description description) {
         Json.beginResponse(json, "describe");
-        json.writeName("result");
-        json.writeStartObject();
-        json.writeName("params");
-        json.writeStartArray();
+        json.writeObjectPropertyStart("result");
+        json.writeArrayPropertyStart("params");
         for (String name : description.parameters()) {
             json.writeStartObject();
             json.writeStringProperty("name", name.equals("?") ? null : name);

@@ -65,14 +65,11 @@ final class SimpleReply implements ReplyWriter, StepSink {
         shown = !isOurs(step);
         if (shown) {
             json.writeStartObject();
-            json.writeName("results");
-            json.writeStartObject();
-            json.writeName("columns");
-            json.writeStartArray();
+            json.writeObjectPropertyStart("results");
+            json.writeArrayPropertyStart("columns");
             columns.forEach(column -> json.writeString(column.name()));
             json.writeEndArray();
-            json.writeName("rows");
-            json.writeStartArray();
+            json.writeArrayPropertyStart("rows");
         }
     }
 

@@ -183,15 +183,13 @@ public final class ResultWriter implements ResultSink {
         if (!begun) {
             begun = true;
             json.writeStartObject();
-            json.writeName("results");
-            json.writeStartArray();
+            json.writeArrayPropertyStart("results");
         }
     }
 
     private void beginRows(List<ColumnFormat> formats, @Nullable Object @Nullable [] first) {
         head(formats, first);
-        json.writeName(format.associative() ? "rows" : "values");
-        json.writeStartArray();
+        json.writeArrayPropertyStart(format.associative() ? "rows" : "values");
         rowsBegun = true;
     }
 
@@ -202,8 +200,7 @@ public final class ResultWriter implements ResultSink {
             return;
         }
         if (!format.associative()) {
-            json.writeName("columns");
-            json.writeStartArray();
+            json.writeArrayPropertyStart("columns");
             formats.forEach(column -> json.writeString(column.name()));
             json.writeEndArray();
         }
@@ -248,8 +245,7 @@ public final class ResultWriter implements ResultSink {
     }
 
     private void emptyRows() {
-        json.writeName("rows");
-        json.writeStartArray();
+        json.writeArrayPropertyStart("rows");
         json.writeEndArray();
     }
 
