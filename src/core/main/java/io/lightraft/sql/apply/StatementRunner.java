@@ -409,14 +409,10 @@ final class StatementRunner implements AutoCloseable {
                     SqlErrors.CORRUPT,
                     SqlErrors.message(e) + ". Nothing was changed; put names that are keywords in quotes");
         }
-        if (SqlErrors.isPrimary(e, SqlErrors.FULL) && !isDiskShort()) {
+        if (SqlErrors.isPrimary(e, SqlErrors.FULL) && Disks.freeBytesBeside(writer.file()) >= MIN_FREE_DISK_BYTES) {
             return new StatementResult.Failed(SqlErrors.FULL, SqlErrors.message(e));
         }
         throw e;
-    }
-
-    private boolean isDiskShort() {
-        return Disks.freeBytesBeside(writer.file()) < MIN_FREE_DISK_BYTES;
     }
 
     private StatementResult result(Statement statement, SqlHead head, Cursor cursor) throws SQLException {
