@@ -55,6 +55,21 @@ class GeneratedKeysTests extends StatementFixture {
         assertThat(keys("INSERT INTO t VALUES('a'), ('b')")).isEqualTo("2");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            CREATE VIRTUAL TABLE t USING fts5(v, w)       | rowid | 1
+            CREATE VIRTUAL TABLE t USING fts4(v, w)       | docid | ''
+            CREATE VIRTUAL TABLE t USING rtree(id, v, w)  | id    | ''
+            """)
+    void returnsNoPlaceholderForANamedKeyOfAVirtualTable(String table, String key, String expected)
+            throws SQLException {
+        statement.execute(table);
+
+        statement.executeUpdate("INSERT INTO t(v, w) VALUES(5, 6)", new String[] {key});
+
+        assertThat(text(statement.getGeneratedKeys())).isEqualTo(expected);
+    }
+
     @Test
     void returnsNoWrongRowidUnasked() throws SQLException {
         statement.execute("CREATE TABLE t(id BIGINT PRIMARY KEY)");

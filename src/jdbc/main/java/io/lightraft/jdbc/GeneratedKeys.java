@@ -72,14 +72,14 @@ record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) 
         if (insert == null || insert.returning()) {
             return sql;
         }
-        String keys = names.isEmpty() ? keysOf(insert, tables.keyOf(insert.table())) : quoted(names);
+        String keys = keysOf(insert, tables.keyOf(insert.table()));
         return keys.isEmpty() ? sql : sql.substring(0, insert.end()) + " RETURNING " + keys;
     }
 
     private String keysOf(Insert insert, TableKey table) throws SQLException {
         if (table.columns().isEmpty() || table.isVirtual()) {
             return "";
-        } else if (!indexes.isEmpty()) {
+        } else if (!names.isEmpty() || !indexes.isEmpty()) {
             return quoted(columnsOf(table));
         } else if (insert.fromQuery()) {
             return ""; // its keys could exceed the size that a write may return
