@@ -84,6 +84,8 @@ class ValueTests extends StatementFixture {
                         "X = max(X, ?)",
                         "nullif(X, ?) IS NULL",
                         "CASE X WHEN ? THEN 1 END",
+                        "X > if(1, ?, 0)",
+                        "X>=?AND 1",
                         "X = coalesce(?, 0)"));
         assertThat(run("SELECT sum(v) AS total FROM t GROUP BY n HAVING total > ?", BigInteger.TEN))
                 .isEqualTo("12.5 100");
@@ -180,6 +182,7 @@ class ValueTests extends StatementFixture {
     @Test
     void convertsToTheNamedTypeOnlyWithoutLoss() throws SQLException {
         assertThat(sent("42", JDBCType.INTEGER)).isEqualTo("42");
+        assertThat(sent("\u0663", JDBCType.INTEGER)).isEqualTo("'\u0663'"); // a digit for Java, but not for SQLite
         assertThat(sent("No", JDBCType.BOOLEAN)).isEqualTo("0");
         assertThat(sent("0.1", JDBCType.DOUBLE)).isEqualTo("0.1");
         assertThat(sent(Double.NaN, JDBCType.DOUBLE)).isEqualTo("NULL");

@@ -114,7 +114,7 @@ public final class Comparisons {
             boolean result =
                     tokens.is(inner.first() - 1, "THEN", "ELSE") && tokens.is(inner.last() + 1, "WHEN", "ELSE", "END");
             return result ? operand(new Range(open, close)) : inner;
-        } else if (isItemOf(inner, "COALESCE", "IFNULL", "IIF")) {
+        } else if (isItemOf(inner, "COALESCE", "IFNULL", "IIF", "IF")) {
             return operand(new Range(open - 1, close));
         }
         boolean parenthesized = open == inner.first() - 1

@@ -89,7 +89,11 @@ public final class SqlScanner {
             return indexAfter("]", start);
         }
         int at = start + 1;
-        if (isParameter() || isOfName(first)) {
+        if (first == '?') {
+            while (at < sql.length() && Character.isDigit(sql.charAt(at))) {
+                at++;
+            }
+        } else if (isParameter() || isOfName(first)) {
             while (at < sql.length() && (isOfName(sql.charAt(at)) || sql.charAt(at) == '$')) {
                 at++;
             }

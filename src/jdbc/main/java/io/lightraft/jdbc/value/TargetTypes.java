@@ -51,7 +51,7 @@ public final class TargetTypes {
             return value;
         }
         long whole = Values.integer(stored, Long.MIN_VALUE, Long.MAX_VALUE);
-        return number != null && number.stripTrailingZeros().scale() <= 0 ? (Object) whole : value;
+        return number != null && number.compareTo(BigDecimal.valueOf(whole)) == 0 ? (Object) whole : value;
     }
 
     private static Object real(Object value) throws SQLException {
