@@ -203,7 +203,7 @@ paths:
       operationId: transactions
       x-role: read
       summary: Lists the open transactions, the holder of the write lock, and conflicts. Requires the role read.
-      description: The leader answers. Totals count from its start. Statements have a ? for each constant.
+      description: Answered by the leader. Totals are since it started. Statements have a ? for each constant.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
       responses:
@@ -352,7 +352,7 @@ paths:
             example: { nodeId: 1 }
       responses:
         "200":
-          description: It leads.
+          description: The node is now the leader.
           content:
             application/json:
               schema:

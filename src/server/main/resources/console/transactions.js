@@ -29,15 +29,15 @@ export default function transactions(root) {
 
   function show(report) {
     const { lockWaits, groups } = report
-    note.textContent = `Transactions run on the leader, node ${report.leaderId}. Totals count from its start.`
+    note.textContent = `Transactions run on the leader, node ${report.leaderId}. Totals are since that node started.`
     fill(figures, [
       ['Open', count(report.open.length)],
       ['Waiting for the lock', count(report.waiting)],
       lockWaits.count ? ['Mean lock wait', duration(lockWaits.totalMillis / lockWaits.count), `recently up to ${duration(lockWaits.longestMillis)}`]
         : ['Mean lock wait', '–'],
       ['Conflicts', count(report.conflicts.count)],
-      groups.count ? ['Mean commit group', (groups.transactions / groups.count).toFixed(1), `largest ${count(groups.largest)}`]
-        : ['Mean commit group', '–']
+      groups.count ? ['Mean group commit size', (groups.transactions / groups.count).toFixed(1), `largest ${count(groups.largest)}`]
+        : ['Mean group commit size', '–']
     ].map(([name, value, more]) => h('div', null, h('dt', null, name), h('dd', null, value, more && h('small', null, more)))))
     holder.hidden = false // also without a holder, or the buttons below would move as holders come and go
     fill(holder, report.holder ? holderCard(report.holder, report.waiting)

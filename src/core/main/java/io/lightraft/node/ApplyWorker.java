@@ -206,7 +206,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                         entry.index() == appliedIndex + 1,
                         "entry ",
                         entry.index(),
-                        " is to be applied after ",
+                        " does not follow the last applied index ",
                         appliedIndex);
                 boolean alone = attempts.isAlone(entry.index());
                 if ((alone || entry.type() != EntryType.NORMAL) && !flush(batch, handedOut, List.of())) {

@@ -79,7 +79,7 @@ final class LeadershipTransfer {
                     + " was elected instead of node " + NodeId.ofRaftId(target) + ". Retry the transfer."));
         } else if (raft.role() == Role.LEADER && !raft.leadTransferPending()) {
             waiting.completeExceptionally(new ReplicaException.Busy("node " + NodeId.ofRaftId(target)
-                    + " did not take over within an election timeout; check the impediment in its GET"
+                    + " did not take over within an election timeout; check the field impediment in its GET"
                     + " /actuator/raft. Node " + NodeId.ofRaftId(raft.id()) + " is still the leader."));
         } else if (deadline.hasPassedAt(nowMillis)) {
             waiting.completeExceptionally(new ReplicaException.OutcomeUnknown(

@@ -23,7 +23,7 @@ public final class StopSignals {
             try {
                 handle(name);
             } catch (ReflectiveOperationException | RuntimeException e) {
-                log.debug("SIG{} keeps the JVM's exit code", name, e);
+                log.debug("Can't handle SIG{}; the JVM's default exit code applies", name, e);
             }
         }
     }

@@ -76,7 +76,7 @@ final class IdleConnections implements Runnable {
         if (!oldest.isEmpty() && now - warnedMillis > WARNING_PAUSE_MILLIS) {
             warnedMillis = now;
             log.warn(
-                    "Port {} is full with {} connections; closing those that have been silent longest",
+                    "Port {} has reached its limit of {} connections; closing the longest idle ones",
                     endpoint.getLocalPort(),
                     endpoint.getConnectionCount());
         }

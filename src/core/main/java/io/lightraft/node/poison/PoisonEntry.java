@@ -183,7 +183,7 @@ public final class PoisonEntry {
                 applyAgain(0);
             }
         } else if (isGivenUp() && membersNotGivenUp().isEmpty()) {
-            log.warn("All members have given up the entry at index {}: it is recorded as a failed write", index());
+            log.warn("All members agreed to skip log entry {}; it is recorded as a failed write", index());
             lastFailed = index();
             missingThen = missing;
             applyAgain(lastFailed);
@@ -244,7 +244,7 @@ public final class PoisonEntry {
             done.completeExceptionally(new ReplicaException.Rejected(objection + " Nothing was done."));
             return;
         }
-        log.warn("An operator skips the entry at index {}; nodes declared missing: {}", index, names(absent));
+        log.warn("Skipping log entry {} at an operator's request; nodes declared missing: {}", index, names(absent));
         order(absent, done);
     }
 
@@ -262,7 +262,7 @@ public final class PoisonEntry {
     private @Nullable String objection(long index, Collection<Long> absent) {
         if (index != index()) {
             return stuckEntry == null
-                    ? "this node is neither stuck at an entry nor applying the given one."
+                    ? "nothing to skip: this node is not stuck, and is not applying that entry."
                     : "this node is stuck at the entry at index " + index() + ", not " + index + ".";
         }
         Set<Long> unnamed = reports.unheardOf(raft.otherMembers());

@@ -186,7 +186,7 @@ public final class RunawayEntry {
             done.completeExceptionally(new ReplicaException.Rejected(objection + " Nothing was done."));
             return;
         }
-        log.warn("an operator cancels the entry at index {}", skipped);
+        log.warn("Cancelling log entry {} at an operator's request", skipped);
         orders.add(new Order(skipped, missing, done));
         cancelled = ORDERED;
         report();

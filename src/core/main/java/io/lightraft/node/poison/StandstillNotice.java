@@ -56,7 +56,7 @@ final class StandstillNotice {
         text = null;
         health.setStuckReason(null);
         if (loggedIndex != 0) {
-            log.warn("this node has got past the entry at index {}; resuming", loggedIndex);
+            log.warn("this node is no longer stuck at log entry {}; resuming", loggedIndex);
         }
         loggedIndex = 0;
     }

@@ -184,7 +184,7 @@ public final class ProposalOrigin<R> {
                 "disk full on node " + NodeId.ofRaftId(leaderId)
                         + ", the leader, so it accepts no writes. Nothing was done; free some disk space there and"
                         + " retry. If its disk is not full, its database is locked by another program or it can't"
-                        + " apply a log entry: see impediment in its GET /actuator/raft.";
+                        + " apply a log entry: see the field impediment in its GET /actuator/raft.";
             case UNREADABLE ->
                 "node " + NodeId.ofRaftId(leaderId)
                         + ", the leader, runs an older release that does not support this write. Nothing was"

@@ -168,7 +168,7 @@ final class DotCommands {
                 }
             }
             case ".cd", ".shell", ".system" ->
-                table.error(command + " is not supported: a node runs no programs. Run it in your own shell.");
+                table.error(command + " is not supported: a node can't run programs. Run it in your own shell.");
             default -> {
                 if (!WITHOUT_EFFECT.contains(command)) {
                     table.error("unknown command " + command + ". Type .help for a list.");

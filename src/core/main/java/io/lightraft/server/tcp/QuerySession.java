@@ -109,7 +109,7 @@ final class QuerySession implements Runnable {
             out.flush();
             hangUp(socket);
         } catch (IOException e) {
-            LOG.debug("Session with {} broke: {}", socket.getRemoteSocketAddress(), e.toString());
+            LOG.debug("Connection to {} was lost: {}", socket.getRemoteSocketAddress(), e.toString());
         } catch (RuntimeException e) {
             LOG.error("Session with {} failed", socket.getRemoteSocketAddress(), e);
         } finally {

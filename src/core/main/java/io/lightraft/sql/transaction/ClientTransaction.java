@@ -44,8 +44,7 @@ public final class ClientTransaction {
     private static final String NO_ANSWER = "the leader did not answer";
 
     private static final StatementResult STUCK = new StatementResult.Failed(
-            SqlErrors.TIMED_OUT,
-            "execute timeout: nothing was done, as the statement kept the leader busy for too long");
+            SqlErrors.TIMED_OUT, "execute timeout: nothing was done, as the statement ran too long on the leader");
 
     private final TransactionEnvironment environment;
     private final SessionValues session;

@@ -116,7 +116,7 @@ final class LiveTransaction {
             throw new TransactionEndedException("the leader changed");
         }
         if (!gate.enter(deadline.remaining())) {
-            throw new ReplicaException.Busy("busy: the database was in use until the deadline");
+            throw new ReplicaException.Busy("busy: timed out waiting for the database");
         }
         try {
             return run(known -> {

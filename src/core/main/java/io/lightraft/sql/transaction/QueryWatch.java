@@ -56,7 +56,7 @@ final class QueryWatch {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RejectedExecutionException e) {
-            log.debug("The server is closed", e);
+            log.debug("The transaction server has stopped", e);
         }
         served.live.close("the leader is shutting down");
         return served.replyAfterEnd();
@@ -75,7 +75,7 @@ final class QueryWatch {
             try {
                 return reply.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (ExecutionException e) {
-                throw new IllegalStateException("a statement has no answer", e.getCause());
+                throw new IllegalStateException("a statement failed unexpectedly", e.getCause());
             } catch (TimeoutException e) {
                 if (wasOver) {
                     if (stuck.add(served)) {

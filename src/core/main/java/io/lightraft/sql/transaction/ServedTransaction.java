@@ -158,7 +158,7 @@ final class ServedTransaction {
                     .completeExceptionally(new TransactionEndedException("it timed out waiting for other writers"));
             return answer.join();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a COMMIT has no answer", e.getCause());
+            throw new IllegalStateException("a COMMIT failed unexpectedly", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return reply(Status.UNKNOWN, "the leader is shutting down");
@@ -207,7 +207,7 @@ final class ServedTransaction {
      * @param outcome completed by the thread that learns it
      */
     private void append(IdempotencyKey key, Duration work, CompletableFuture<List<StatementResult>> outcome) {
-        LockedLog log = new LockedLog(Objects.requireNonNull(live.lock(), "it has only read"));
+        LockedLog log = new LockedLog(Objects.requireNonNull(live.lock(), "the write lock is not held"));
         try {
             LongCommand.append(live.finish(key), log, Deadline.in(work)).whenComplete((results, failure) -> {
                 if (failure == null) {

@@ -205,7 +205,7 @@ public final class TransactionClient implements TransactionEnvironment {
         List<StatementResult> results =
                 applied(new Command.Write(List.of(), Command.Mode.EACH, SessionValues.NONE, key), deadline.remaining());
         if (results == null) {
-            return TransactionReply.of(Status.UNKNOWN, "no majority answered");
+            return TransactionReply.of(Status.UNKNOWN, "a majority of the nodes did not respond");
         }
         boolean remembered = !results.isEmpty()
                 || fates.remembersSince(key, fates.clockMillis() - TimeUnit.MINUTES.toMillis(SETTLED_MINUTES));
