@@ -91,6 +91,20 @@ class LongTextStatementsTests {
         assertThat(run("UPDATE doc SET n = 7 WHERE id = 1")).isEqualTo("changed 1 3");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"fts3", "fts4", "fts5"})
+    void keepsFullTextIndexIntactWhenShortTextsFillLongBlocks(String module) throws IOException {
+        run("CREATE VIRTUAL TABLE f USING " + module + "(body)");
+        // The lower rowid at the end makes the module write its blocks within the statement.
+        String insert = "INSERT INTO f(rowid, body) VALUES(2, trim(?1, 'x')), (3, ?1), (4, ?1), (1, ?1)";
+
+        assertThat(run(insert, "a ".repeat(1_900))).startsWith("changed 4");
+
+        assertThat(run("SELECT count(trim(body, 'x')) FROM f WHERE f MATCH 'a'"))
+                .contains("row [4]");
+        assertThat(run("INSERT INTO f(f) VALUES('integrity-check')")).startsWith("changed");
+    }
+
     @Test
     void aPatchedDocumentStaysJson() throws IOException {
         String patched = "json_array(json_patch(json_object('a', body), '{}'))";

@@ -297,10 +297,11 @@ final class StatementRunner implements AutoCloseable {
         if (hasPatches && !patches.isLimitSafe()) {
             return TOO_HEAVY;
         }
-        if (isTransaction && texts.hasSlowCalls(statement.sql())) {
-            texts.replaceFunctions(); // a write that hit the length limit would end the transaction
-        } else if (!isTransaction) {
-            if (texts.hasReplacedFunctions() && texts.hasSlowCalls(statement.sql())) {
+        boolean hasSlowCalls = texts.hasSlowCalls(statement.sql());
+        if (hasSlowCalls && (isTransaction || rules.protectFullTextBlocks() && !texts.isLimitSafe())) {
+            texts.replaceFunctions(); // hitting the length limit would end the transaction, or damage an index
+        } else if (hasSlowCalls) {
+            if (texts.hasReplacedFunctions()) {
                 writer.markForReopen(); // so that the next connection has the fast built-in functions again
             }
             limited = texts.limit(statement.sql());

@@ -110,6 +110,11 @@ public record Rules(int version) {
         return areAtLeast(5);
     }
 
+    /** Whether writes keep the usual length limit in a database with FTS3 or FTS4, which ignore a lowered one's errors. */
+    public boolean protectFullTextBlocks() {
+        return areAtLeast(5);
+    }
+
     /** Whether a load that replaces the database also discards the idempotency keys that clients chose. */
     public boolean discardKeysOnReplace() {
         return areAtLeast(5);
