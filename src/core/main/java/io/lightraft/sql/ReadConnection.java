@@ -20,6 +20,8 @@ import io.lightraft.sql.function.DateFunctions;
 import io.lightraft.sql.function.OverridingFunction;
 import io.lightraft.sql.guard.LongTexts;
 import io.lightraft.sql.guard.QueryMemory;
+import io.lightraft.sql.stuck.QueryGuard;
+import io.lightraft.sql.stuck.StuckReaders;
 import java.io.IOException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -37,10 +39,10 @@ import org.sqlite.SQLiteConnection;
  * A read-only connection. Between {@link #begin} and {@link #end} all its statements see one snapshot of the file, and
  * the session's own last_insert_rowid() and changes(). Used by one thread at a time; {@link #expire} may come from any.
  */
-final class ReadConnection extends ProgressHandler {
+final class ReadConnection extends ProgressHandler implements StuckReaders.Reader {
 
     static final String WRITE_REFUSED = "attempt to change database via query operation";
-    static final String TIMED_OUT = "query timeout";
+
     private static final String TOO_LARGE =
             "the result needs more memory than this node has available. Select fewer rows or columns.";
     private static final Pattern INTEGRITY_CHECK =
@@ -74,7 +76,7 @@ final class ReadConnection extends ProgressHandler {
     private final DateFunctions dates;
     private final LongTexts texts;
     private final QueryGuard guard;
-    private volatile String whyEnded = TIMED_OUT;
+    private volatile String whyEnded = QueryGuard.TIMED_OUT;
     /** Since when the reader has waited for its client to take a row or send a statement; 0 if it isn't waiting. */
     private volatile long rowSentNanos;
 
@@ -171,7 +173,7 @@ final class ReadConnection extends ProgressHandler {
     void setWorkLimit(Duration work) {
         rowSentNanos = 0;
         memoryAtStart = QueryMemory.UNKNOWN;
-        whyEnded = TIMED_OUT;
+        whyEnded = QueryGuard.TIMED_OUT;
         deadline = Deadline.in(work);
     }
 
@@ -193,7 +195,7 @@ final class ReadConnection extends ProgressHandler {
 
     /** Interrupts the running statement. All further ones fail with a timeout until {@link #end}. */
     void expire() {
-        interrupt(TIMED_OUT);
+        interrupt(QueryGuard.TIMED_OUT);
     }
 
     /** Interrupts the running statement. It and all further ones fail with the given reason until {@link #end}. */
@@ -308,9 +310,9 @@ final class ReadConnection extends ProgressHandler {
         if (isOverdue()) { // it was interrupted, or its connection was closed
             sink.failed(
                     SqlErrors.INTERRUPT,
-                    session == null || !whyEnded.equals(TIMED_OUT)
+                    session == null || !whyEnded.equals(QueryGuard.TIMED_OUT)
                             ? whyEnded
-                            : session.limits().explain(TIMED_OUT));
+                            : session.limits().explain(QueryGuard.TIMED_OUT));
         } else if (SqlErrors.isPrimary(e, SqlErrors.READONLY)) {
             sink.failed(SqlErrors.code(e), WRITE_REFUSED);
         } else {
@@ -413,12 +415,13 @@ final class ReadConnection extends ProgressHandler {
 
     private void checkTime() throws SQLException {
         if (isOverdue()) {
-            throw new SQLException(TIMED_OUT);
+            throw new SQLException(QueryGuard.TIMED_OUT);
         }
     }
 
     /** Closes the reader for good. Waits for SQLite if a statement is running. */
-    void discard() {
+    @Override
+    public void discard() {
         try {
             close();
         } catch (SQLException e) {

@@ -3,6 +3,8 @@ package io.lightraft.sql.transaction;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.guard.QueryMemory;
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.transaction.protocol.TransactionReply;
+import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

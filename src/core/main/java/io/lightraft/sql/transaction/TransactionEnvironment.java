@@ -1,6 +1,9 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.sql.transaction.protocol.TransactionFates;
+import io.lightraft.sql.transaction.protocol.TransactionReply;
+import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;

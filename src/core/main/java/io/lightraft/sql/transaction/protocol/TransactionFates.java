@@ -1,4 +1,4 @@
-package io.lightraft.sql.transaction;
+package io.lightraft.sql.transaction.protocol;
 
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.StatementResult;

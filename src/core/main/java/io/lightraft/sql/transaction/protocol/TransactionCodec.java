@@ -1,10 +1,10 @@
-package io.lightraft.sql.transaction;
+package io.lightraft.sql.transaction.protocol;
 
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.ResultCodec;
-import io.lightraft.sql.transaction.TransactionReply.Status;
-import io.lightraft.sql.transaction.TransactionRequest.Kind;
+import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Encodes requests and replies as JSON. Statements and results use their binary encoding, in base64. */
-final class TransactionCodec {
+public final class TransactionCodec {
 
     /** @param options null from an older release */
     private record Request(
@@ -44,7 +44,7 @@ final class TransactionCodec {
                     .build())
             .build();
 
-    byte[] encode(TransactionRequest request) {
+    public byte[] encode(TransactionRequest request) {
         return json.writeValueAsBytes(new Request(
                 request.transaction(),
                 request.sequence(),
@@ -56,9 +56,11 @@ final class TransactionCodec {
     }
 
     /**
+     * Decodes a request.
+     *
      * @throws IOException if the bytes are not a request
      */
-    TransactionRequest request(byte[] bytes) throws IOException {
+    public TransactionRequest request(byte[] bytes) throws IOException {
         try {
             Request request = json.readValue(bytes, Request.class);
             return new TransactionRequest(
@@ -74,15 +76,17 @@ final class TransactionCodec {
         }
     }
 
-    byte[] encode(TransactionReply reply) {
+    public byte[] encode(TransactionReply reply) {
         byte[] results = Objects.requireNonNull(ResultCodec.encode(reply.results(), Integer.MAX_VALUE));
         return json.writeValueAsBytes(new Reply(reply.status(), reply.message(), results, reply.term(), reply.index()));
     }
 
     /**
+     * Decodes a reply.
+     *
      * @throws IOException if the bytes are not a reply
      */
-    TransactionReply reply(byte[] bytes) throws IOException {
+    public TransactionReply reply(byte[] bytes) throws IOException {
         try {
             Reply reply = json.readValue(bytes, Reply.class);
             return new TransactionReply(

@@ -1,4 +1,4 @@
-package io.lightraft.sql;
+package io.lightraft.sql.stuck;
 
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.node.api.Deadline;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * The readers that were taken from their users and are not closed yet. Closing waits for SQLite's current call, which
  * may run for minutes, so it happens in the background. Thread-safe.
  */
-final class StuckReaders {
+public final class StuckReaders {
 
     private static final Logger log = LoggerFactory.getLogger(StuckReaders.class);
 
@@ -26,14 +26,20 @@ final class StuckReaders {
     /** Each stuck reader keeps a core busy. From this many on, queries that may get stuck are refused. */
     private static final int MAX_STUCK = 4;
 
+    /** A connection that may be inside a call to SQLite. */
+    public interface Reader {
+        /** Closes the connection, after its current call has returned. */
+        void discard();
+    }
+
     private final Path file;
     private final Executor threads;
     /** When each reader should be closed. */
-    private final Map<ReadConnection, Deadline> closing = new HashMap<>();
+    private final Map<Reader, Deadline> closing = new HashMap<>();
 
     private int reported;
 
-    StuckReaders(Path file) {
+    public StuckReaders(Path file) {
         this.file = file;
         threads = Executors.newCachedThreadPool(DaemonThreads.named("read-" + file.getFileName()));
     }
@@ -44,7 +50,7 @@ final class StuckReaders {
     }
 
     /** Closes a reader as soon as SQLite returns. */
-    synchronized void add(ReadConnection reader) {
+    public synchronized void add(Reader reader) {
         closing.put(reader, Deadline.in(CLOSE_TIME));
         threads.execute(() -> {
             reader.discard();
@@ -52,12 +58,12 @@ final class StuckReaders {
         });
     }
 
-    private synchronized void closed(ReadConnection reader) {
+    private synchronized void closed(Reader reader) {
         closing.remove(reader);
         notifyAll();
     }
 
-    synchronized int count() {
+    public synchronized int count() {
         return closing.isEmpty()
                 ? 0
                 : (int) closing.values().stream().filter(Deadline::hasPassed).count();
@@ -68,7 +74,7 @@ final class StuckReaders {
     }
 
     /** Logs the number of stuck readers if it has changed. */
-    synchronized void report() {
+    public synchronized void report() {
         int count = count();
         if (count > reported) {
             log.warn(
@@ -83,7 +89,7 @@ final class StuckReaders {
     }
 
     /** Waits until all readers are closed or stuck. */
-    synchronized void awaitClosed() throws InterruptedException {
+    public synchronized void awaitClosed() throws InterruptedException {
         Deadline deadline = Deadline.in(CLOSE_TIME);
         while (count() < closing.size() && !deadline.hasPassed()) {
             TimeUnit.NANOSECONDS.timedWait(this, deadline.remaining().toNanos());

@@ -1,4 +1,4 @@
-package io.lightraft.sql.transaction;
+package io.lightraft.sql.transaction.protocol;
 
 import io.lightraft.sql.command.Command;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import java.util.UUID;
  * @param timeout how long to wait for others
  * @param work how long the statements may run
  */
-record TransactionRequest(
+public record TransactionRequest(
         UUID transaction,
         long sequence,
         Kind kind,
@@ -22,7 +22,7 @@ record TransactionRequest(
         Duration work,
         Options options) {
 
-    enum Kind {
+    public enum Kind {
         RUN,
         COMMIT,
         /** The session has ended the transaction. Nobody waits for the reply. */
@@ -30,7 +30,7 @@ record TransactionRequest(
     }
 
     /** What a request asks of the write lock, before its statements run. */
-    enum Locking {
+    public enum Locking {
         AS_NEEDED,
         /** Takes the lock, as for FOR UPDATE. */
         WAIT,
@@ -45,23 +45,23 @@ record TransactionRequest(
      *
      * @param client who uses the session, for operators; empty after the first request
      */
-    record Options(boolean concurrent, Locking locking, String client) {
+    public record Options(boolean concurrent, Locking locking, String client) {
         static final Options NONE = new Options(false, Locking.AS_NEEDED, "");
     }
 
-    TransactionRequest(
+    public TransactionRequest(
             UUID transaction, long sequence, Kind kind, Command.Write command, Duration timeout, Duration work) {
         this(transaction, sequence, kind, command, timeout, work, Options.NONE);
     }
 
     /** A request that only takes the write lock. */
-    TransactionRequest forLock() {
+    public TransactionRequest forLock() {
         Options locking = new Options(false, Locking.WAIT, "");
         return new TransactionRequest(transaction, sequence, Kind.RUN, Command.Write.EMPTY, timeout, work, locking);
     }
 
     /** The same request with another timeout. */
-    TransactionRequest within(Duration newTimeout) {
+    public TransactionRequest within(Duration newTimeout) {
         return new TransactionRequest(transaction, sequence, kind, command, newTimeout, work, options);
     }
 }

@@ -1,4 +1,4 @@
-package io.lightraft.sql.transaction;
+package io.lightraft.sql.transaction.protocol;
 
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
@@ -43,11 +43,11 @@ public record TransactionReply(Status status, String message, List<StatementResu
         this(status, message, results, term, 0);
     }
 
-    TransactionReply appliedAt(long appliedIndex) {
+    public TransactionReply appliedAt(long appliedIndex) {
         return new TransactionReply(status, message, results, term, appliedIndex);
     }
 
-    static TransactionReply of(Status status, String message) {
+    public static TransactionReply of(Status status, String message) {
         return new TransactionReply(status, message, List.of(), 0);
     }
 
@@ -57,7 +57,7 @@ public record TransactionReply(Status status, String message, List<StatementResu
      * @param key the key that the COMMIT was sent with
      * @param results the results of applying its command; null if an operator had its entry skipped
      */
-    static TransactionReply ofCommit(IdempotencyKey key, @Nullable List<StatementResult> results) {
+    public static TransactionReply ofCommit(IdempotencyKey key, @Nullable List<StatementResult> results) {
         if (results == null) {
             return of(Status.GONE, "an operator skipped its log entry");
         }

@@ -1,10 +1,10 @@
-package io.lightraft.sql;
+package io.lightraft.sql.stuck;
 
-import io.lightraft.sql.BackgroundQuery.Rows;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.guard.QueryCosts;
 import io.lightraft.sql.guard.QueryMemory;
+import io.lightraft.sql.stuck.BackgroundQuery.Rows;
 import io.lightraft.sql.text.QueryCost;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -17,7 +17,9 @@ import org.sqlite.SQLiteException;
  * Runs a reader's queries according to their {@link QueryCost}. Ordinary ones run on the caller's thread. The others
  * run in the background, with a length limit at which all their values fit into memory.
  */
-final class QueryGuard {
+public final class QueryGuard {
+
+    public static final String TIMED_OUT = "query timeout";
 
     private static final String TOO_MANY_STUCK = "busy: earlier queries of this kind are still running on this node and"
             + " can't be interrupted. Retry later, or on another node.";
@@ -25,10 +27,10 @@ final class QueryGuard {
     private final SQLiteConnection connection;
     private final ClusterLimits limits;
     private final StuckReaders stuck;
-    final QueryCosts costs;
+    public final QueryCosts costs;
     private volatile boolean abandoned;
 
-    QueryGuard(SQLiteConnection connection, ClusterLimits limits, StuckReaders stuck) {
+    public QueryGuard(SQLiteConnection connection, ClusterLimits limits, StuckReaders stuck) {
         this.connection = connection;
         this.limits = limits;
         this.stuck = stuck;
@@ -36,12 +38,12 @@ final class QueryGuard {
     }
 
     /** Whether a query was given up while it ran in the background. The connection must not be used again then. */
-    boolean isAbandoned() {
+    public boolean isAbandoned() {
         return abandoned;
     }
 
     /** Runs a query. In the background, it is given up once it is {@code overdue}. */
-    void run(String sql, Rows query, ResultSink sink, BooleanSupplier overdue) throws IOException, SQLException {
+    public void run(String sql, Rows query, ResultSink sink, BooleanSupplier overdue) throws IOException, SQLException {
         QueryCost cost = costs.of(sql);
         if (cost.isOrdinary()) {
             query.to(sink);

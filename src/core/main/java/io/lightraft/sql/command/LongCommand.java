@@ -1,9 +1,7 @@
-package io.lightraft.sql.transaction;
+package io.lightraft.sql.command;
 
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.command.Command;
-import io.lightraft.sql.command.CommandCodec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
