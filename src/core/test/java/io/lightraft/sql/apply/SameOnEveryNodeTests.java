@@ -89,9 +89,9 @@ class SameOnEveryNodeTests {
         nodes.run(
                 "CREATE VIRTUAL TABLE f USING fts5(a)",
                 "CREATE TABLE n(i INTEGER PRIMARY KEY)",
-                "WITH RECURSIVE r(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM r LIMIT 3000) INSERT INTO n SELECT i FROM r");
+                "WITH RECURSIVE r(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM r LIMIT 400) INSERT INTO n SELECT i FROM r");
         Set<Boolean> seen = new HashSet<>();
-        for (int rows = 2_600; rows < 2_760; rows += 4) {
+        for (int rows = 250; rows < 370; rows += 3) {
             Command write = Log.command(
                     true,
                     "INSERT INTO f SELECT 'word' || i FROM n WHERE i <= " + rows,
