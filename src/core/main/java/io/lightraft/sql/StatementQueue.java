@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * The statements of a session that have arrived and are not answered yet. The more of them wait, the more {@link
- * StatementPlan} can send together; each is answered as if it had come alone. Confined to its session.
+ * io.lightraft.sql.plan.StepPlanner} can send together; each is answered as if it had come alone. Confined to its session.
  */
 public final class StatementQueue {
 

@@ -112,7 +112,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         return new Rules(database.rulesVersion()).allowGroupCommit() && !database.hasDeferredKeys();
     }
 
-    /** Sets who is told of each row that an entry writes; see {@link WriteConnection#onRowWritten}. */
+    /** Sets who is told of each row that an entry writes; see {@code WriteConnection.onRowWritten}. */
     public void onRowWritten(ObjLongConsumer<String> listener) {
         database.onRowWritten(listener);
     }

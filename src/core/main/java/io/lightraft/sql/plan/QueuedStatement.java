@@ -5,7 +5,7 @@ import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 
 /**
- * A statement that waits in a {@link StatementQueue}, and the sink for its answer. A server says here what its protocol
+ * A statement that waits in a {@code StatementQueue}, and the sink for its answer. A server says here what its protocol
  * says of the statement. Which statements run together is not its concern.
  */
 public interface QueuedStatement extends ResultSink {
