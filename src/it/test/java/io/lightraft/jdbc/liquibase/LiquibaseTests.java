@@ -214,6 +214,31 @@ class LiquibaseTests {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rowsThatReferenceATableDoNotHideItsViolationsOfANewKey(boolean deferred) throws Exception {
+        sql("INSERT INTO child VALUES (2)"); // as many as there are violations
+        String add = """
+                {addForeignKeyConstraint: {baseTableName: parent, baseColumnNames: a, referencedTableName: kind,
+                referencedColumnNames: id, constraintName: k, deferrable: %s, initiallyDeferred: %<s}}""";
+
+        assertThatThrownBy(() -> update("", add.formatted(deferred))).hasMessageContaining("FOREIGN KEY");
+
+        assertThat(sql("SELECT * FROM pragma_foreign_key_check")).isEmpty();
+    }
+
+    @Test
+    void aRebuildKeepsOrphansIfForeignKeysAreOff() throws Exception {
+        String changes = """
+                {sql: {sql: 'INSERT INTO child VALUES (8)'}},
+                {modifyDataType: {tableName: child, columnName: parent, newDataType: bigint}}""";
+        try (Liquibase liquibase = changelog(node.connect("?foreign_keys=off"), "", changes)) {
+            liquibase.update("");
+        }
+
+        assertThat(sql("SELECT parent FROM child")).containsExactly("1", "8");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "rollback: [{dropColumn: {tableName: parent, columnName: x}}],"})
     void rollsBackAndDropsAll(String attributes) throws Exception {
         String add =

@@ -77,10 +77,25 @@ final class TableRebuild {
         // OR ABORT overrules an ON CONFLICT clause, which would drop rows without a word.
         sql.add("INSERT OR ABORT INTO " + name + "(" + names + ") SELECT * FROM " + COPY);
         sql.add("DROP TABLE " + COPY);
+        if (query(database, "PRAGMA foreign_keys").contains("1")) {
+            sql.addAll(checkReferencesFrom(table));
+        }
         sql.add(checkReferencesTo(table));
         sql.addAll(attached(database, table, "trigger"));
         sql.add("RELEASE rebuild");
         return sql;
+    }
+
+    /**
+     * Returns statements that fail if a row violates a foreign key. The INSERT alone may not: SQLite only counts
+     * violations, and subtracts one for each row of another table that gets its parent back.
+     */
+    private static List<String> checkReferencesFrom(String table) {
+        String message = "rows of " + table + " violate a FOREIGN KEY. Correct or delete them first";
+        return List.of(
+                "CREATE TABLE " + COPY + "(n CONSTRAINT " + quote(message) + " CHECK (n = 0))",
+                "INSERT INTO " + COPY + " SELECT count(*) FROM pragma_foreign_key_check(" + literal(table) + ")",
+                "DROP TABLE " + COPY);
     }
 
     /** Returns a statement that fails with "foreign key mismatch" if a table references a key that is gone. */
