@@ -137,6 +137,8 @@ class SameAsH2Tests {
                 «p.d|p.t» «=|<|>=» «{d '2026-01-31'}|date 2026-01-31|datetime 2026-03-15 10:00:00|{ts '2026-01-31 00:00:00'}»
                 p.t «=|>|<=» «p.d|:time»
                 p.d between «date 2026-01-31|p.t» and «date 2026-03-15|p.t»
+                «p.d|p.t» «in|not in» (datetime 2026-01-31 00:00:00, «date 2026-03-15|datetime 2024-12-30 00:00:01»)
+                p.t in (p.d, :time)
                 p.clock «=|>» time 10:00:00
                 p.i «=|<» :instant
                 «p.t|p.d» > «current_timestamp|current_date|local datetime|local date» - «100 year|1 second»

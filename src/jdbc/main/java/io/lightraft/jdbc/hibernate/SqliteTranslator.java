@@ -25,6 +25,7 @@ import org.hibernate.sql.ast.tree.from.QueryPartTableReference;
 import org.hibernate.sql.ast.tree.from.ValuesTableReference;
 import org.hibernate.sql.ast.tree.insert.ConflictClause;
 import org.hibernate.sql.ast.tree.predicate.BetweenPredicate;
+import org.hibernate.sql.ast.tree.predicate.InListPredicate;
 import org.hibernate.sql.ast.tree.select.QueryGroup;
 import org.hibernate.sql.ast.tree.select.QueryPart;
 import org.hibernate.sql.ast.tree.select.QuerySpec;
@@ -186,6 +187,24 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
         renderCompared(between.getLowerBound(), value);
         appendSql(" and ");
         renderCompared(between.getUpperBound(), value);
+    }
+
+    /** A list that mixes dates with timestamps is compared item by item. */
+    @Override
+    public void visitInListPredicate(InListPredicate in) {
+        Expression value = in.getTestExpression();
+        if (in.getListExpressions().stream()
+                .noneMatch(item -> dates.needsTimeOfDay(value, item) || dates.needsTimeOfDay(item, value))) {
+            super.visitInListPredicate(in);
+            return;
+        }
+        String separator = in.isNegated() ? "not(" : "(";
+        for (Expression item : in.getListExpressions()) {
+            appendSql(separator);
+            renderComparison(value, ComparisonOperator.EQUAL, item);
+            separator = " or ";
+        }
+        appendSql(')');
     }
 
     private void renderCompared(Expression value, Expression other) {
