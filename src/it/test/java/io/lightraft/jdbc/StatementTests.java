@@ -47,7 +47,10 @@ class StatementTests extends StatementFixture {
             {fn monthname({d '2026-12-22'})}                          | December
             {fn dayofweek('2026-12-22')} * 10 + {fn quarter('2026-12-22')} | 34
             {fn extract(MONTH FROM '2026-08-09')}                     | 8
-            {fn timestampadd(SQL_TSI_MONTH, 1, '2026-01-31')}         | 2026-02-28 00:00:00.000
+            {fn timestampadd(SQL_TSI_MONTH, 1, '2026-01-31')}         | 2026-02-28
+            {fn timestampadd(SQL_TSI_WEEK, 1, {d '2026-01-31'})} = {d '2026-02-07'} | 1
+            {fn timestampadd(SQL_TSI_DAY, 1, '2026-01-31 10:00:00')}  | 2026-02-01 10:00:00.000
+            {fn round(1251, -2)} = 1300 AND {fn round(1.26, 1)} = 1.3 | 1
             {fn timestampadd(SQL_TSI_HOUR, -1, '2026-01-31')}         | 2026-01-30 23:00:00.000
             {fn timestampdiff(SQL_TSI_DAY, '2026-01-01', '2026-01-03 23:00')} | 2
             {fn timestampdiff(SQL_TSI_MONTH, '2027-03-15', '2026-01-01')} | -14

@@ -29,6 +29,7 @@ public final class EscapeFunctions {
             LOG/1 ln($1)
             MOD/2 $1 - $2 * CAST($1 / $2 AS INTEGER)
             RAND/0 (random() & 9007199254740991) / 9007199254740992.0
+            ROUND/2 iif($2 < 0, round($1 / power(10, -$2)) * power(10, -$2), round($1, $2))
             TRUNCATE/2 trunc(round($1 * power(10, $2), 8)) / power(10, $2)
             ASCII/1 unicode($1)
             CHAR_LENGTH/1 length($1)
@@ -114,12 +115,18 @@ public final class EscapeFunctions {
     }
 
     private static @Nullable String add(String unit) {
-        if (MONTHS.containsKey(unit)) {
-            return "datetime($3, ($2 * " + MONTHS.get(unit) + ") || ' months', 'floor', 'subsec')";
+        boolean months = MONTHS.containsKey(unit);
+        if (!months && !SECONDS.containsKey(unit)) {
+            return null;
         }
-        return SECONDS.containsKey(unit)
-                ? "datetime($3, ($2 * " + SECONDS.get(unit) + ") || ' seconds', 'subsec')"
-                : null;
+        String shift = months
+                ? "$3, ($2 * " + MONTHS.get(unit) + ") || ' months', 'floor'"
+                : "$3, ($2 * " + SECONDS.get(unit) + ") || ' seconds'";
+        String timestamp = "datetime(" + shift + ", 'subsec')";
+        // A date stays a date, or it would not equal a stored one.
+        return unit.matches("SECOND|MINUTE|HOUR")
+                ? timestamp
+                : "iif($3 = date($3), date(" + shift + "), " + timestamp + ")";
     }
 
     /** Counts complete units. */
