@@ -29,8 +29,11 @@ import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.Year;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Date;
@@ -171,6 +174,16 @@ class MappingsTests {
         LocalDateTime drawn = LocalDateTime.of(2026, 1, 2, 3, 4);
     }
 
+    @Entity(name = "Opening")
+    static class Opening {
+        @Id
+        int id;
+
+        OffsetTime starts = OffsetTime.parse("12:00+02:00");
+        OffsetDateTime since = OffsetDateTime.parse("2026-01-02T12:00+05:00");
+        ZonedDateTime until = since.toZonedDateTime();
+    }
+
     private static List<Object> life(String url) {
         Compound compound = new Compound();
         Linked linked = new Linked();
@@ -228,6 +241,35 @@ class MappingsTests {
     void entitiesComeBackAsFromH2(@TempDir Path directory) throws Exception {
         try (OneNode node = new OneNode(directory)) {
             assertThat(life(node.url)).containsExactlyElementsOf(life("jdbc:h2:mem:mappings"));
+        }
+    }
+
+    @Test
+    void parametersWithAnOffsetAreWrittenLikeTheirAttributes(@TempDir Path directory) throws Exception {
+        try (OneNode node = new OneNode(directory);
+                SessionFactory db = new Configuration()
+                        .addAnnotatedClass(Opening.class)
+                        .setProperty("hibernate.connection.url", node.url + "?zone=Europe/Vienna")
+                        .setProperty("hibernate.hbm2ddl.auto", "create")
+                        .setProperty("hibernate.type.java_time_use_direct_jdbc", "true")
+                        .buildSessionFactory()) {
+            Opening opening = new Opening();
+            OffsetTime later = opening.starts.plusHours(1);
+            db.inTransaction(session -> {
+                session.persist(opening);
+                assertThat(session.createQuery("from Opening where since = :since and until = :until", Opening.class)
+                                .setParameter("since", opening.since)
+                                .setParameter("until", opening.until)
+                                .list())
+                        .containsExactly(opening);
+                session.createMutationQuery("update Opening set starts = :later where starts = :before")
+                        .setParameter("later", later)
+                        .setParameter("before", opening.starts)
+                        .executeUpdate();
+            });
+
+            OffsetTime stored = db.fromTransaction(session -> session.find(Opening.class, 0).starts);
+            assertThat(stored).isEqualTo(later);
         }
     }
 }

@@ -23,6 +23,7 @@ import org.hibernate.type.descriptor.java.JavaType;
 import org.hibernate.type.descriptor.java.LocalDateJavaType;
 import org.hibernate.type.descriptor.java.LocalDateTimeJavaType;
 import org.hibernate.type.descriptor.java.LocalTimeJavaType;
+import org.hibernate.type.descriptor.java.OffsetTimeJavaType;
 import org.hibernate.type.descriptor.jdbc.DateJdbcType;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.descriptor.jdbc.TimeJdbcType;
@@ -68,6 +69,19 @@ final class DateTimeTypes {
     }
 
     /**
+     * Gives an OffsetTime parameter the type of such an attribute. Hibernate would drop its offset, so that it equals
+     * no stored value. It registers its own types after {@link #contribute}, so this must be called later.
+     */
+    static void bindOffsetTimesLikeAttributes(TypeConfiguration types, ServiceRegistry services) {
+        Object setting = services.requireService(ConfigurationService.class)
+                .getSettings()
+                .get(DIRECT);
+        if (Boolean.parseBoolean(String.valueOf(setting))) {
+            useForParameters(types, SqlTypes.OFFSET_TIME, OffsetTimeJavaType.INSTANCE);
+        }
+    }
+
+    /**
      * Whether the community dialect may have stored this application's values in another form: shifted to the driver's
      * zone, or as numbers. They must be read as they were written.
      */
@@ -96,7 +110,13 @@ final class DateTimeTypes {
         if (alsoForStandardCode) {
             registry.addDescriptor(type);
         }
-        // The type of literals, casts, and parameters that no attribute gives a type.
+        useForParameters(types, code, descriptor);
+    }
+
+    /** Sets the type of literals, casts, and parameters that no attribute gives a type. */
+    private static <T> void useForParameters(TypeConfiguration types, int code, JavaType<T> descriptor) {
+        Class<T> javaType = descriptor.getJavaTypeClass();
+        JdbcType type = types.getJdbcTypeRegistry().getDescriptor(code);
         types.getBasicTypeRegistry()
                 .register(new BasicTypeImpl<>(descriptor, type), javaType.getSimpleName(), javaType.getName());
     }

@@ -111,6 +111,8 @@ public class LightraftDialect extends Dialect {
     public void initializeFunctionRegistry(FunctionContributions contributions) {
         super.initializeFunctionRegistry(contributions);
         SqliteFunctions.register(contributions, traits);
+        DateTimeTypes.bindOffsetTimesLikeAttributes(
+                contributions.getTypeConfiguration(), contributions.getServiceRegistry());
     }
 
     @Override
