@@ -67,6 +67,9 @@
     <test.forks>4</test.forks>
     <!-- A named test is in only one of the modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <!-- The tests of a module that open ports or start nodes. They run in ./mvnw verify, after packaging. -->
+    <integration.tests>**/*IT.java</integration.tests>
 
     <skipTests>false</skipTests>
     <unit.skip>${skipTests}</unit.skip>
@@ -222,6 +225,24 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <skipTests>${unit.skip}</skipTests>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${integration.tests}</exclude>
+          </excludes>
+          <workingDirectory>${root}</workingDirectory>
+          <argLine>${native-access} ${test.jvmArguments}</argLine>
+          <forkCount>${test.forks}</forkCount>
+          <systemPropertyVariables>
+            <thorough>${thorough}</thorough>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <includes>
+            <include>${integration.tests}</include>
+          </includes>
           <workingDirectory>${root}</workingDirectory>
           <argLine>${native-access} ${test.jvmArguments}</argLine>
           <forkCount>${test.forks}</forkCount>

@@ -16,6 +16,8 @@
 
   <properties>
     <module.name>io.lightraft.core</module.name>
+    <!-- These packages test through real sockets. -->
+    <integration.tests>**/server/http/*Tests.java,**/server/tcp/*Tests.java,**/node/transport/*Tests.java</integration.tests>
   </properties>
 
   <dependencies>

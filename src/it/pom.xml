@@ -21,6 +21,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <jars>${project.build.directory}</jars>
+    <integration.tests>**/*Tests.java,**/*IT.java</integration.tests>
   </properties>
 
   <dependencies>
@@ -136,28 +137,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <!-- Everything here runs in ./mvnw verify, after the jars are built. -->
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <skipTests>true</skipTests>
-        </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <workingDirectory>${root}</workingDirectory>
-          <argLine>${native-access} ${test.jvmArguments}</argLine>
-          <forkCount>${test.forks}</forkCount>
-          <includes>
-            <include>**/*Tests.java</include>
-            <include>**/*IT.java</include>
-          </includes>
-          <systemPropertyVariables>
-            <thorough>${thorough}</thorough>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

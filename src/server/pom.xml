@@ -22,6 +22,7 @@
     <node.index/>
     <!-- Extra options for the JVM of spring-boot:run. -->
     <run.jvmArguments/>
+    <integration.tests>**/*Tests.java</integration.tests>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>io.lightraft.embedded</module.name>
+    <integration.tests>**/*Tests.java</integration.tests>
   </properties>
 
   <dependencies>
