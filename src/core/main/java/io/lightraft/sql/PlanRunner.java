@@ -62,7 +62,7 @@ record PlanRunner(Reads reads, Writes writes, SessionTransactions transactions, 
             } else if (after == AfterFailure.SKIP_ALL) {
                 answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN);
             } else if (session.isInTransaction() || plan.isMeantForTransaction(answers.last())) {
-                answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN + ", and with it the transaction");
+                answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN + ", so the transaction was rolled back");
             } else if (answers.hasOwnFailure()) {
                 answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN);
             }

@@ -183,7 +183,7 @@ class DatabaseTests {
                 .hasSize(6)
                 .last()
                 .asString()
-                .contains("not run: a statement before it failed, and with it the transaction");
+                .contains("not run: a statement before it failed, so the transaction was rolled back");
         assertThat(run("SELECT count(*) FROM t")).contains("row [2]");
     }
 
@@ -360,7 +360,7 @@ class DatabaseTests {
                 .endsWith(
                         "changed 1 2",
                         "failed 2067 UNIQUE constraint failed: t.a",
-                        "failed -11 not run: a statement before it failed, and with it the transaction");
+                        "failed -11 not run: a statement before it failed, so the transaction was rolled back");
         assertThat(execute(false, "BEGIN", "DELETE FROM t"))
                 .singleElement()
                 .asString()

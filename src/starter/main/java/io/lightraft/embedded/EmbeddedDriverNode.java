@@ -31,11 +31,11 @@ record EmbeddedDriverNode(
     /**
      * Waits until the node is ready. Returns null if it is, otherwise the reason why not.
      *
-     * @param anew whether to check afresh, because the node failed after it last reported ready
+     * @param recheck whether to check again, because the node failed after it last reported ready
      */
     @Nullable
-    String awaitReady(boolean anew, Deadline deadline) {
-        if (anew) {
+    String awaitReady(boolean recheck, Deadline deadline) {
+        if (recheck) {
             readiness.invalidate();
         }
         return readiness.await(Duration.ofMillis(deadline.remainingMillis()));

@@ -78,7 +78,7 @@ public final class Quarantine {
     void enter(String why) {
         if (reason == null) {
             reason = why;
-            log.error("this node goes into quarantine: {}", why);
+            log.error("this node is quarantined: {}", why);
             save(why);
         }
     }

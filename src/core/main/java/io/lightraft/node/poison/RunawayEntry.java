@@ -109,7 +109,7 @@ public final class RunawayEntry {
         health.setBlocker(millis < SLOW_MILLIS ? blocker : new WriteBlocker(describe(now), false));
     }
 
-    /** Returns the current activity, and starts anew if it concerns another entry. */
+    /** Returns the current activity, and starts a new one if it concerns another entry. */
     private @Nullable ApplyActivity follow() {
         ApplyActivity now = effects.activity();
         long current = now == null ? 0 : now.index();

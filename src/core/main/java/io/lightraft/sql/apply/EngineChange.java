@@ -75,7 +75,7 @@ final class EngineChange {
         }
     }
 
-    /** A failure is no result of the entry, because it may depend on this node's SQLite. */
+    /** A failure is not part of the entry's result, because it may depend on this node's SQLite. */
     private static void rebuild(CommandExecutor executor, String index, Moment moment) throws SQLException {
         try {
             StatementResult result =
