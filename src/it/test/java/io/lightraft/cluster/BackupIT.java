@@ -81,7 +81,7 @@ class BackupIT {
         assertThat(node.exitCode()).as(node.errors()).isZero();
         assertThat(OfflineCommand.run(cluster.files, "restore", "--node=1", "--lightraft.config=" + toml)
                         .errors())
-                .contains("node 1 has data");
+                .contains("node 1 already has data");
         cluster.start(1).awaitReady();
         load.assertTold(cluster.http(1).rows("SELECT id FROM t"));
         cluster.start(0);
