@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Thousands of clients start a TLS handshake and never finish it. */
 @Tag("thorough")
+@Tag("timing")
 class HalfOpenIT {
 
     private static final int EACH_PORT = 10_000;

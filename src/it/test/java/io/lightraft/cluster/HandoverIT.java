@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * longest time between two acknowledged writes. Use {@code -Dhandover.rounds=10} to get figures.
  */
 @Tag("thorough")
+@Tag("timing")
 class HandoverIT {
 
     private static final int ROUNDS = Integer.getInteger("handover.rounds", 2);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests writes that would keep every node busy for minutes. */
 @Tag("thorough")
+@Tag("timing")
 class RunawayWriteTests {
     private static final String COUNT = "WITH RECURSIVE n(i) AS (VALUES(1) UNION ALL SELECT i + 1 FROM n LIMIT %d) ";
 
