@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
             "FILE gets SQL text if its name ends in .sql, and is compressed if it ends in .gz. An existing file is"
                     + " replaced only when the new one is complete."
         })
-public final class BackupCommand extends RemoteCommand {
+public final class BackupCommand extends FileCommand {
 
     @Override
     void run(Node node, Path file) throws IOException {

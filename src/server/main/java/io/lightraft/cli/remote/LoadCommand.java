@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
             "Load a SQLite database or SQL text into a running cluster.",
             "FILE may be compressed with gzip. A database may be in use by other programs."
         })
-public final class LoadCommand extends RemoteCommand {
+public final class LoadCommand extends FileCommand {
 
     @Option(names = "--replace", arity = "0", description = "Drop the cluster's existing tables.")
     private boolean replace;

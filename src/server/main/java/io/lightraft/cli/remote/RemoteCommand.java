@@ -1,7 +1,6 @@
 package io.lightraft.cli.remote;
 
 import io.lightraft.app.config.FileErrors;
-import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.Subcommand;
 import io.lightraft.common.HttpClients;
 import io.lightraft.common.tls.CertificateFailure;
@@ -12,11 +11,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLHandshakeException;
 import okhttp3.Headers;
@@ -27,17 +23,10 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Common code of {@code backup} and {@code load}: finds the node and the file, logs in, and explains failures. */
-abstract class RemoteCommand extends Subcommand {
-
-    @Parameters(
-            paramLabel = "[URL] FILE",
-            hideParamSyntax = true,
-            description = "URL is a node, such as https://ann@10.77.0.1:4001. Default: a node from lightraft.toml.")
-    private List<String> words = new ArrayList<>();
+/** A command that calls a running cluster: finds a node, logs in, and explains failures. */
+public abstract class RemoteCommand extends Subcommand {
 
     @Option(
             names = "--password-file",
@@ -51,10 +40,10 @@ abstract class RemoteCommand extends Subcommand {
     private String addresses = "";
 
     /** The node to call, with its client. */
-    record Node(HttpUrl url, Headers login, OkHttpClient client) {
+    public record Node(HttpUrl url, Headers login, OkHttpClient client) {
 
         /** Sends a POST with this body, or a GET if it is null. The path includes its query string. */
-        Response send(String path, @Nullable RequestBody body) throws IOException {
+        public Response send(String path, @Nullable RequestBody body) throws IOException {
             Request.Builder request = new Request.Builder()
                     .url(Objects.requireNonNull(url.resolve(path)))
                     .headers(login);
@@ -63,14 +52,13 @@ abstract class RemoteCommand extends Subcommand {
         }
     }
 
-    abstract void run(Node node, Path file) throws IOException;
-
-    @Override
-    protected final int run() throws IOException {
-        if (words.isEmpty() || words.size() > 2) {
-            throw usageError("Expected one file name, optionally after a URL.");
-        }
-        ClusterNodes nodes = words.size() == 2 ? ClusterNodes.of(words.get(0)) : ClusterNodes.of(configFile());
+    /**
+     * Chooses a node that is ready. Call it again to find another after a failure.
+     *
+     * @param address the URL that the user gave, or null for the nodes of {@code lightraft.toml}
+     */
+    protected final Node connect(@Nullable String address) throws IOException {
+        ClusterNodes nodes = address == null ? ClusterNodes.of(configFile()) : ClusterNodes.of(address);
         addresses = nodes.toString();
         ca = ca == null ? nodes.ca() : ca;
         OkHttpClient client;
@@ -80,14 +68,13 @@ abstract class RemoteCommand extends Subcommand {
         } catch (GeneralSecurityException e) {
             throw new IOException(FileErrors.reason(e), e);
         }
-        Path file = path(words.get(words.size() - 1));
+
         HttpUrl url = nodes.choose(client, ca != null);
-        run(new Node(url, login(url), client), file);
-        return ExitCode.DONE;
+        return new Node(url, login(url), client);
     }
 
     @Override
-    protected final String describe(Exception failure) {
+    protected String describe(Exception failure) {
         if (failure instanceof ConnectException) {
             return "Cannot connect to " + addresses + ". Start the node, or give the URL of another one.";
         }
@@ -100,7 +87,7 @@ abstract class RemoteCommand extends Subcommand {
     }
 
     /** Returns the body of a successful response. Otherwise throws the node's error message. */
-    static InputStream body(Response response) throws IOException {
+    public static InputStream body(Response response) throws IOException {
         if (response.code() != 200) {
             String body = response.body().string().strip();
             throw new IOException(

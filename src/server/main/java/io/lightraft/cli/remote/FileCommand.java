@@ -1,0 +1,30 @@
+package io.lightraft.cli.remote;
+
+import io.lightraft.cli.command.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Parameters;
+
+/** A command that sends a file to a running cluster, or gets one from it. */
+abstract class FileCommand extends RemoteCommand {
+
+    @Parameters(
+            paramLabel = "[URL] FILE",
+            hideParamSyntax = true,
+            description = "URL is a node, such as https://ann@10.77.0.1:4001. Default: a node from lightraft.toml.")
+    private List<String> words = new ArrayList<>();
+
+    abstract void run(Node node, Path file) throws IOException;
+
+    @Override
+    protected final int run() throws IOException {
+        if (words.isEmpty() || words.size() > 2) {
+            throw usageError("Expected one file name, optionally after a URL.");
+        }
+        Path file = path(words.get(words.size() - 1));
+        run(connect(words.size() == 2 ? words.get(0) : null), file);
+        return ExitCode.DONE;
+    }
+}
