@@ -1,7 +1,7 @@
 package io.lightraft.server.admin;
 
+import io.lightraft.common.DurationText;
 import io.lightraft.common.NodeId;
-import io.lightraft.server.DurationText;
 import io.lightraft.server.JsonErrors;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.common.DurationText;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.server.DurationText;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,6 +1,6 @@
 package io.lightraft.server.http;
 
-import io.lightraft.server.DurationText;
+import io.lightraft.common.DurationText;
 import io.lightraft.server.http.result.ReplyFormat;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.lightraft.server.tcp;
 
 import io.lightraft.backup.dump.ShellCommand;
+import io.lightraft.common.DurationText;
 import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.server.DurationText;
 import io.lightraft.server.tcp.table.TableWriter;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;

@@ -3,7 +3,7 @@ package io.lightraft.jdbc.url;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lightraft.server.DurationText;
+import io.lightraft.common.DurationText;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.lightraft.server;
+package io.lightraft.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

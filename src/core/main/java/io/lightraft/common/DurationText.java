@@ -1,4 +1,4 @@
-package io.lightraft.server;
+package io.lightraft.common;
 
 import java.math.BigDecimal;
 import java.time.Duration;
