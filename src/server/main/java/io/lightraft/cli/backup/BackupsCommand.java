@@ -6,10 +6,8 @@ import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
 import io.lightraft.backup.archive.CopyName;
-import io.lightraft.backup.restore.ClusterChoice;
 import io.lightraft.backup.restore.Inspection;
 import io.lightraft.backup.restore.RestoreTrial;
-import io.lightraft.backup.restore.StatementSearch;
 import io.lightraft.backup.store.Places;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceException;
@@ -19,12 +17,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,11 +37,8 @@ public final class BackupsCommand extends ArchiveCommand {
     @Parameters(paramLabel = "LOCATION", arity = "0..1", description = LOCATION)
     private @Nullable String location;
 
-    @Option(
-            names = "--around",
-            paramLabel = "TIME",
-            description = "List the statements that ran around TIME, with their log indexes.")
-    private @Nullable String time;
+    @Mixin
+    private final SearchOptions search = new SearchOptions();
 
     @Option(
             names = "--check",
@@ -57,7 +51,6 @@ public final class BackupsCommand extends ArchiveCommand {
 
     @Override
     protected int run() throws IOException {
-        Long around = time == null ? null : TimeParser.millis(time);
         try (Place place = Places.open(place(location))) {
             Archive archive = Archive.read(place);
             List<Branch> branches = branchId == null
@@ -69,9 +62,9 @@ public final class BackupsCommand extends ArchiveCommand {
             if (check) {
                 return check(place, branches);
             }
-            return around == null
-                    ? list(place, branches)
-                    : around(place, ClusterChoice.among(place, branches, clusterName(location)), around);
+            return search.isRequested()
+                    ? search.run(place, branchId, clusterName(location), out, errors)
+                    : list(place, branches);
         }
     }
 
@@ -120,31 +113,6 @@ public final class BackupsCommand extends ArchiveCommand {
         } catch (IOException e) {
             return "can't be read: " + e.getMessage();
         }
-    }
-
-    private int around(Place place, List<Branch> branches, long millis) throws IOException {
-        Branch branch = branches.stream()
-                .filter(each -> each.lastWriteMillisAtOrBefore(millis) > 0)
-                .max(Comparator.comparing((Branch each) -> each.lastWriteMillisAtOrBefore(millis))
-                        .thenComparing(Branch::id))
-                .orElseThrow(() -> new IOException("the log at " + place + " begins after " + time(millis)));
-        List<StatementSearch.Line> lines = StatementSearch.around(place, branch, millis);
-        lines.forEach(line -> out.println(time(line.clockMillis()) + "  " + line.index() + "  " + line.text()));
-        if (lines.isEmpty()) {
-            out.println("the backup has no writes within a minute of " + time(millis)
-                    + "; new writes take up to intervalSeconds to reach it");
-        } else {
-            if (branches.size() > 1) {
-                out.println("These statements are from branch " + branch.id() + ". Use --branch for the others: "
-                        + branches.stream()
-                                .map(Branch::id)
-                                .filter(id -> !id.equals(branch.id()))
-                                .collect(Collectors.joining(", ")));
-            }
-            out.println("restore " + (branches.size() > 1 ? "--branch " + branch.id() + " " : "")
-                    + "--index N restores the state after entry N; to exclude a statement, use the index before it");
-        }
-        return ExitCode.DONE;
     }
 
     private int check(Place place, List<Branch> branches) throws IOException {
