@@ -837,7 +837,9 @@ components:
         application/json:
           schema: { $ref: "#/components/schemas/Results" }
     Loaded:
-      description: The database was loaded. For a script, this is the result of its last statement.
+      description: >-
+        The database was loaded. For a script, this is the result of its last statement. If the script has queries
+        whose only column is named lightraft_report, a second result has their rows.
       headers:
         Lightraft-Notes:
           description: >-

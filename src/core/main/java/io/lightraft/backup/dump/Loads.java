@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Loads(Database database, SqliteStateMachine machine, Path directory, DiskSpaceOnNodes diskSpace) {
 
+    /** A script reports to its user with a query whose only column has this name. */
+    public static final String REPORT_COLUMN = "lightraft_report";
+
     private static final String HAS_TABLES =
             "SELECT 1 FROM sqlite_schema WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\' LIMIT 1";
 
@@ -77,6 +80,7 @@ public record Loads(Database database, SqliteStateMachine machine, Path director
         private final Path file;
         private final Path builtDatabase;
         private final List<String> notes = new ArrayList<>();
+        private final List<String> report = new ArrayList<>();
 
         private ReceivedDatabase(Path file) {
             this.file = file;
@@ -123,7 +127,7 @@ public record Loads(Database database, SqliteStateMachine machine, Path director
             try (InputStream content = Files.newInputStream(file)) {
                 Script script = new Script(content, machine.limits().maxStatementBytes());
                 StatementResult.Changed last = adds
-                        ? new ScriptTransaction(database, session, options).run(script)
+                        ? new ScriptTransaction(database, session, options, report).run(script)
                         : ScriptedDatabase.make(builtDatabase, script, session, machine.limits());
                 notes.addAll(script.notes());
                 return last;
@@ -139,6 +143,11 @@ public record Loads(Database database, SqliteStateMachine machine, Path director
         /** Returns notes for the user, after the load, on what was repaired in the database and what can't be used. */
         public List<String> notes() {
             return notes;
+        }
+
+        /** Returns the lines that a script {@linkplain #REPORT_COLUMN reported} while it ran in the existing database. */
+        public List<String> report() {
+            return report;
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.StatementQueue;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
@@ -15,6 +16,7 @@ import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +31,12 @@ final class ScriptTransaction {
     private final SqlEngine engine;
     private final Session session;
     private final StatementQueue queue;
+    private final List<String> report;
     private StatementResult.Changed last = new StatementResult.Changed(0, 0);
 
-    ScriptTransaction(SqlEngine engine, Session session, ReadOptions options) {
+    /** Prepares to run a script, which adds its {@linkplain Loads#REPORT_COLUMN report} to the given list. */
+    ScriptTransaction(SqlEngine engine, Session session, ReadOptions options, List<String> report) {
+        this.report = report;
         this.engine = engine;
         this.session = session;
         queue = new StatementQueue(engine, session, () -> options);
@@ -97,6 +102,8 @@ final class ScriptTransaction {
         /** The first value of the last row, if that is an integer. */
         private long number;
 
+        private boolean reports;
+
         ScriptStatement(ParsedStatement parsed, int line) {
             this.parsed = parsed;
             this.line = line;
@@ -108,7 +115,15 @@ final class ScriptTransaction {
         }
 
         @Override
+        public void columns(List<Column> columns) {
+            reports = columns.size() == 1 && columns.get(0).name().equals(Loads.REPORT_COLUMN);
+        }
+
+        @Override
         public void row(@Nullable Object[] values) {
+            if (reports) {
+                report.add(String.valueOf(values[0]));
+            }
             number = values[0] instanceof Long value ? value : 0;
         }
 

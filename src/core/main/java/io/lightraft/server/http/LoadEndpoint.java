@@ -10,6 +10,7 @@ import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import jakarta.servlet.http.HttpServletRequest;
@@ -41,8 +42,12 @@ record LoadEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endp
     @Override
     public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         ReadOptions options = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout(), query.hasTimeout());
-        StatementResult result = load(request, query.has("replace"), options, response);
-        Replies.results(response, query.format(), false, sink -> writeResult(result, sink));
+        List<String> report = new ArrayList<>();
+        StatementResult result = load(request, query.has("replace"), options, response, report);
+        Replies.results(response, query.format(), false, sink -> {
+            writeResult(result, sink);
+            writeReport(report, sink);
+        });
     }
 
     /**
@@ -50,7 +55,11 @@ record LoadEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endp
      * would repeat the request.
      */
     private @Nullable StatementResult load(
-            HttpServletRequest request, boolean replace, ReadOptions options, HttpServletResponse response)
+            HttpServletRequest request,
+            boolean replace,
+            ReadOptions options,
+            HttpServletResponse response,
+            List<String> report)
             throws BadRequestException {
         clients.checkCapacity();
         Session session = new Session();
@@ -62,6 +71,7 @@ record LoadEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endp
                 if (!received.notes().isEmpty()) {
                     response.setHeader(NOTES, inHeader(received.notes()));
                 }
+                report.addAll(received.report());
                 return result;
             } catch (SqlFailure e) {
                 return new StatementResult.Failed(e.code(), Replies.message(e));
@@ -94,6 +104,16 @@ record LoadEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endp
             first.add(escaped);
         }
         return "[" + String.join(",", first) + "]";
+    }
+
+    private static void writeReport(List<String> report, ResultSink sink) throws IOException {
+        if (!report.isEmpty()) {
+            sink.columns(List.of(new Column(Loads.REPORT_COLUMN, null)));
+            for (String line : report) {
+                sink.row(new Object[] {line});
+            }
+            sink.endOfRows();
+        }
     }
 
     private static void writeResult(@Nullable StatementResult result, ResultSink sink) throws IOException {

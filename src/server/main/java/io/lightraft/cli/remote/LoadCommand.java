@@ -21,11 +21,17 @@ import tools.jackson.databind.json.JsonMapper;
         })
 public final class LoadCommand extends FileCommand {
 
-    @Option(names = "--replace", arity = "0", description = "Drop the cluster's existing tables.")
+    @Option(
+            names = "--replace",
+            arity = "0",
+            description = "Discard the cluster's existing tables, and list them first.")
     private boolean replace;
 
     @Override
     void run(Node node, Path file) throws IOException {
+        if (replace && Files.exists(file)) {
+            ReplaceWarning.print(node, errors);
+        }
         if (!DatabaseSnapshot.isDatabase(file)) {
             load(node, file);
             return;
@@ -37,12 +43,14 @@ public final class LoadCommand extends FileCommand {
 
     private void load(Node node, Path file) throws IOException {
         try (Response response = upload(node, file)) {
-            JsonNode error = JsonMapper.shared().readTree(body(response)).at("/results/0/error");
+            JsonNode results = JsonMapper.shared().readTree(body(response)).path("results");
+            JsonNode error = results.at("/0/error");
             if (!error.isMissingNode()) {
                 throw new IOException(error.asString());
             }
             String notes = Objects.requireNonNullElse(response.header("Lightraft-Notes"), "[]");
             JsonMapper.shared().readTree(notes).forEach(note -> errors.println("note: " + note.asString()));
+            results.at("/1/values").forEach(row -> out.println(row.path(0).asString()));
         }
     }
 

@@ -37,7 +37,7 @@ class LoadNotesTests extends HttpApiTestBase {
                         errors, errors, name -> null, "load", "--replace", "127.0.0.1:" + port, file.toString()))
                 .isZero();
 
-        assertThat(shown.toString(StandardCharsets.UTF_8).lines())
+        assertThat(shown.toString(StandardCharsets.UTF_8).lines().dropWhile(line -> !line.startsWith("note:")))
                 .startsWith("note: the trigger \"größe0\" needs the function app(), which no node has: statements that"
                         + " use it fail")
                 .last()

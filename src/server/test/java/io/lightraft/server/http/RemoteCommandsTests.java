@@ -93,7 +93,7 @@ class RemoteCommandsTests extends HttpApiTestBase {
         }
         assertThat(backup("last.sql")).isZero();
         assertThat(Files.readString(directory.resolve("last.sql"))).contains("INSERT INTO \"t\" VALUES('here');");
-        assertThat(errors.toString(UTF_8)).isEmpty();
+        assertThat(errors.toString(UTF_8).lines()).allMatch(line -> line.contains("discard"));
     }
 
     @Test
@@ -247,6 +247,33 @@ class RemoteCommandsTests extends HttpApiTestBase {
         assertThat(run("backup", file.toString(), "--lightraft.config", config.toString()))
                 .isEqualTo(1);
         assertThat(errors.toString(UTF_8).strip()).contains("Cannot connect to http://" + nobody);
+    }
+
+    @Test
+    void replaceListsWhatItDiscards() throws IOException {
+        Files.writeString(
+                directory.resolve("old.sql"), "CREATE TABLE \"old rows\"(a); INSERT INTO \"old rows\" VALUES(1), (2);");
+        Files.writeString(directory.resolve("new.sql"), "CREATE TABLE t(a);");
+        assertThat(load("old.sql", "--replace")).isZero();
+        errors.reset();
+
+        assertThat(load("new.sql", "--replace")).isZero();
+
+        assertThat(errors.toString(UTF_8)).contains("--replace discards", "table old rows with 2 rows", "undo");
+    }
+
+    @Test
+    void loadPrintsTheReportOfAScript() throws IOException {
+        Files.writeString(directory.resolve("table.sql"), "CREATE TABLE t(a);");
+        Files.writeString(
+                directory.resolve("report.sql"),
+                "INSERT INTO t VALUES('one'), ('two'); SELECT 'other'; SELECT a AS lightraft_report FROM t;");
+        assertThat(load("table.sql", "--replace")).isZero();
+        errors.reset();
+
+        assertThat(load("report.sql")).isZero();
+
+        assertThat(errors.toString(UTF_8).lines()).containsExactly("one", "two");
     }
 
     @Test
