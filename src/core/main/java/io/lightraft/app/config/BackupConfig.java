@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param intervalSeconds the time between saves, and so how much may be missing if all machines are lost
  * @param keepDays how far back a point-in-time restore is possible; 0 means forever
  * @param keyFile the file with the encryption key, or null for no encryption
+ * @param instanceRole whether the instance metadata service may be asked for credentials
  */
 public record BackupConfig(
         String to,
@@ -20,11 +21,12 @@ public record BackupConfig(
         @Nullable String region,
         @Range(max = 86_400) int intervalSeconds,
         @Range(min = 0, max = 36_500) int keepDays,
-        @Nullable String keyFile) {
+        @Nullable String keyFile,
+        boolean instanceRole) {
 
-    static final BackupConfig DEFAULT = new BackupConfig("", null, null, 10, 30, null);
+    static final BackupConfig DEFAULT = new BackupConfig("", null, null, 10, 30, null, false);
 
     public PlaceSettings place() {
-        return new PlaceSettings(to, endpoint, region, keyFile == null ? null : Path.of(keyFile));
+        return new PlaceSettings(to, endpoint, region, keyFile == null ? null : Path.of(keyFile), instanceRole);
     }
 }

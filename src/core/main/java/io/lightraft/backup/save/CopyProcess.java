@@ -96,6 +96,9 @@ public final class CopyProcess {
                 command,
                 "--key-file",
                 settings.keyFile() == null ? null : settings.keyFile().toString());
+        if (settings.instanceRole()) {
+            command.add("--instance-role");
+        }
         return command;
     }
 

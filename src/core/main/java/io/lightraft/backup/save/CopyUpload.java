@@ -37,7 +37,7 @@ public record CopyUpload(Place place, BackupOrigin origin, String folder) {
         AppliedState state = DetachedState.stateOf(file);
         CopyName name = new CopyName(folder, state.index(), clockMillis, DetachedState.contentHash(file));
         Copy copy = new Copy(origin, state.index(), state.term(), Files.size(file));
-        place.write(name.path(), out -> copy.writeTo(out, file));
+        place.write(name.path(), Place.Body.expecting(copy.bytes(), out -> copy.writeTo(out, file)));
         return name;
     }
 

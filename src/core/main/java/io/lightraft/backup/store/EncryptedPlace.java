@@ -48,7 +48,7 @@ final class EncryptedPlace implements Place {
         if (key == null) {
             return place.write(name, body);
         }
-        return place.write(name, out -> encrypt(name, key, body, out));
+        return place.write(name, Body.expecting(body.expectedBytes(), out -> encrypt(name, key, body, out)));
     }
 
     private void encrypt(String name, BackupKey key, Body body, OutputStream out) throws IOException {

@@ -36,6 +36,9 @@ abstract class ArchiveCommand extends Subcommand {
             description = "The backup's encryption key. Overrides keyFile in [backup].")
     private @Nullable String keyFile;
 
+    @Option(names = "--instance-role", description = "Take S3 credentials from the machine's metadata service.")
+    private boolean instanceRole;
+
     private long shownNanos = System.nanoTime();
     private boolean isLineOpen;
 
@@ -46,7 +49,8 @@ abstract class ArchiveCommand extends Subcommand {
                 place.to(),
                 endpoint == null ? place.endpoint() : endpoint,
                 region == null ? place.region() : region,
-                keyFile == null ? place.keyFile() : path(keyFile));
+                keyFile == null ? place.keyFile() : path(keyFile),
+                instanceRole || place.instanceRole());
     }
 
     private PlaceSettings configuredPlace() {

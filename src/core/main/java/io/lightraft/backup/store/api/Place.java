@@ -25,6 +25,25 @@ public interface Place extends AutoCloseable {
     /** Writes the content of a new file. It may close the stream. If it throws, the file is not stored. */
     interface Body {
         void writeTo(OutputStream out) throws IOException;
+
+        /** About the most that will be written, or 0 if unknown. S3 needs to know it for files of over 150 GiB. */
+        default long expectedBytes() {
+            return 0;
+        }
+
+        static Body expecting(long bytes, Body body) {
+            return new Body() {
+                @Override
+                public void writeTo(OutputStream out) throws IOException {
+                    body.writeTo(out);
+                }
+
+                @Override
+                public long expectedBytes() {
+                    return bytes;
+                }
+            };
+        }
     }
 
     /**

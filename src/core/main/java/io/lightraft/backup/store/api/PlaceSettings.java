@@ -10,9 +10,16 @@ import org.jspecify.annotations.Nullable;
  * @param endpoint the address of an S3-compatible store that is not Amazon's
  * @param region the bucket's region, if the store has regions
  * @param keyFile the file with the encryption key, or null for no encryption
+ * @param instanceRole whether the instance metadata service may be asked for credentials
  */
 public record PlaceSettings(
         String to,
         @Nullable String endpoint,
         @Nullable String region,
-        @Nullable Path keyFile) {}
+        @Nullable Path keyFile,
+        boolean instanceRole) {
+
+    public PlaceSettings(String to, @Nullable String endpoint, @Nullable String region, @Nullable Path keyFile) {
+        this(to, endpoint, region, keyFile, false);
+    }
+}
