@@ -61,7 +61,8 @@ class BackupConfiguration {
                 stateMachine,
                 durableLog,
                 (peer, json, timeout) -> transport.call(peer, ContinuousBackup.REPORT_PATH, json, timeout),
-                cluster.driver().snapshots(node.index()));
+                cluster.driver().snapshots(node.index()),
+                cluster.driver().restored(node.index()));
     }
 
     private static Place place(BackupConfig config) {

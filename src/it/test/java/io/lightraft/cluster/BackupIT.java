@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +95,21 @@ class BackupIT {
         OfflineCommand listed = OfflineCommand.run(cluster.files, "backups", backup.toString());
         assertThat(listed.output().lines().filter(line -> line.contains("cluster test")))
                 .hasSize(2);
+
+        // The restored cluster's writes must not depend on its first real copy.
+        Path folder = backup.resolve(
+                cluster.http(1).get("/admin/backup").json().get("branch").asString());
+        cluster.destroy();
+        try (Stream<Path> copies = Files.list(folder.resolve("copies"))) {
+            for (Path copy :
+                    copies.filter(each -> !each.toString().endsWith("-link")).toList()) {
+                Files.delete(copy);
+            }
+        }
+        String again = directory.resolve("again.db").toString();
+        restored = OfflineCommand.run(cluster.files, "restore", backup.toString(), again);
+        assertThat(restored.exitCode()).as(restored.errors()).isZero();
+        assertThat(ids(again)).containsAll(ids(file)).endsWith("-1");
     }
 
     @Test

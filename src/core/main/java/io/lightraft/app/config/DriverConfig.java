@@ -47,6 +47,11 @@ public record DriverConfig(
         return Path.of(pathPrefix + "-" + nodeIndex + ".snapshots");
     }
 
+    /** The file in which {@code restore --node} notes which backup the node's data came from. */
+    public Path restored(int nodeIndex) {
+        return Path.of(pathPrefix + "-" + nodeIndex + ".restored");
+    }
+
     /** Returns the node's existing files and directories, including everything in those directories. */
     public List<Path> existing(int nodeIndex) throws IOException {
         Path database = database(nodeIndex);

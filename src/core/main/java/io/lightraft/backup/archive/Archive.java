@@ -2,7 +2,7 @@ package io.lightraft.backup.archive;
 
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.Place.FileInfo;
-import io.lightraft.backup.store.api.PlaceException;
+import io.lightraft.sql.command.Sha256;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -56,10 +56,18 @@ public final class Archive {
         }
     }
 
+    private static final String LABELS = "cluster";
+    private static final int LABEL_CHARS = 16;
+
     private final NavigableMap<String, Folder> folders = new TreeMap<>();
 
     /** By folder id: the last index from which another folder continues that folder. */
     private final Map<String, Long> continuedUpTo = new HashMap<>();
+
+    /** The names of the labels, by folder name. */
+    private final Map<FolderName, String> labels = new HashMap<>();
+
+    private long files;
 
     private Archive() {}
 
@@ -80,9 +88,14 @@ public final class Archive {
     }
 
     private void add(FileInfo stored) {
+        files++;
         String[] parts = stored.name().split("/");
         FolderName name = parts.length == 3 ? FolderName.parse(parts[0]) : null;
         if (name == null) {
+            return;
+        }
+        if (parts[1].equals(LABELS)) {
+            labels.put(name, parts[2]);
             return;
         }
         Folder folder = folders.getOrDefault(name.id(), new Folder(name));
@@ -166,19 +179,44 @@ public final class Archive {
                 folder.bytes);
     }
 
-    /** Returns which cluster wrote the branch, or null if that can't be read, for example with the wrong key. */
-    public static @Nullable BackupOrigin originOf(Place place, Branch branch) throws IOException {
-        try {
-            CopyName copy = branch.newestCopy().orElse(null);
-            if (copy != null) {
-                return copy.readHead(place).origin();
-            }
-            for (PieceName piece : branch.pieces()) {
-                return piece.read(place).origin();
-            }
-        } catch (IOException e) {
-            PlaceException.throwIfTemporary(e);
+    /** Whether a folder continues another one, directly or through others. */
+    public boolean continues(FolderName later, FolderName earlier) {
+        Set<String> ancestors = new HashSet<>();
+        for (String id = later.parentId(); id != null && ancestors.add(id); ) {
+            Folder folder = folders.get(id);
+            id = folder == null ? null : folder.name.parentId();
         }
-        return null;
+        return ancestors.contains(earlier.id());
+    }
+
+    /** The number of all files that were listed. */
+    public long files() {
+        return files;
+    }
+
+    /**
+     * Returns the label for a cluster's name. Each folder has an empty file of that name, which tells whose folder it is
+     * even to those who don't have its key.
+     */
+    static String labelOf(String cluster) {
+        return Sha256.hex(cluster).substring(0, LABEL_CHARS);
+    }
+
+    public static String labelPath(FolderName folder, String cluster) {
+        return folder + "/" + LABELS + "/" + labelOf(cluster);
+    }
+
+    @Nullable
+    String label(FolderName folder) {
+        return labels.get(folder);
+    }
+
+    /** Returns the paths of a cluster's labels in folders that have no other files left. */
+    public List<String> unusedLabels(String cluster) {
+        return labels.keySet().stream()
+                .filter(folder ->
+                        !folders.containsKey(folder.id()) && labelOf(cluster).equals(labels.get(folder)))
+                .map(folder -> labelPath(folder, cluster))
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.lightraft.backup.archive;
 
 import io.lightraft.sql.apply.DetachedState;
+import io.lightraft.sql.table.InternalTables;
 
 /**
  * The cluster and the release that wrote a backup file.
@@ -16,6 +17,11 @@ public record BackupOrigin(String cluster, String lineage, String release, Strin
     public static BackupOrigin here(String cluster, String lineage) {
         String release = String.valueOf(BackupOrigin.class.getPackage().getImplementationVersion());
         return new BackupOrigin(cluster, lineage, release, DetachedState.sqliteRelease());
+    }
+
+    /** Whether the cluster began without data, and not by a restore or a recovery. */
+    public boolean beganEmpty() {
+        return InternalTables.isFirstLineage(lineage);
     }
 
     public boolean isSameCluster(BackupOrigin other) {

@@ -152,11 +152,24 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
                 bytes);
     }
 
+    /** The index of its oldest entry or copy. */
+    public long firstIndex() {
+        return Math.min(
+                copies.isEmpty() ? Long.MAX_VALUE : copies.get(0).index(),
+                pieces.isEmpty() ? Long.MAX_VALUE : pieces.get(0).first());
+    }
+
     /** The index of its newest entry or copy. */
     public long lastIndex() {
         return Math.max(
                 newestCopy().map(CopyName::index).orElse(0L),
                 pieces.stream().mapToLong(PieceName::last).max().orElse(0));
+    }
+
+    /** The highest index that the history is known to have reached, even if those files were deleted since. */
+    public long lastKnownIndex() {
+        long proven = proofs.stream().mapToLong(Proof::index).max().orElse(0);
+        return Math.max(lastIndex(), Math.max(proven, folder.parentIndex()));
     }
 
     /** Returns the last index of the newest piece in which a whole database was loaded, or 0 if there is none. */

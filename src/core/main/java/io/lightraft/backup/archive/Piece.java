@@ -101,6 +101,12 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
         }
     }
 
+    static BackupOrigin readOrigin(InputStream stream) throws IOException {
+        try (DataInputStream in = PackedFile.open(stream, KIND)) {
+            return PackedFile.head(in, Head.class).origin();
+        }
+    }
+
     private static Piece read(InputStream stream) throws IOException {
         try (DataInputStream in = PackedFile.open(stream, KIND)) {
             Head head = PackedFile.head(in, Head.class);

@@ -87,6 +87,11 @@ public record PieceName(
     }
 
     @Override
+    public BackupOrigin readOrigin(Place place) throws IOException {
+        return read(place, Piece::readOrigin);
+    }
+
+    @Override
     public String path() {
         return folder + "/log/" + this;
     }

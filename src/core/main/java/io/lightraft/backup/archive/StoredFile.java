@@ -13,6 +13,9 @@ interface StoredFile {
     /** The name of the file at the place. */
     String path();
 
+    /** Reads from the file's header who wrote it. */
+    BackupOrigin readOrigin(Place place) throws IOException;
+
     interface Reader<T> {
         T read(InputStream in) throws IOException;
     }

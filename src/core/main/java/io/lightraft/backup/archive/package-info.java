@@ -5,7 +5,9 @@
  *   20261222T182900Z-5f0c9a1e/                     a history of a cluster
  *     log/FIRST-LAST-CLOCKS-DIGEST                 a piece of the log, with its entries unchanged; the name ends in
  *                                                  -load if a whole database was loaded in it
- *     copies/INDEX-CLOCK-HASH                      the database as of an entry, with Lightraft's own tables
+ *     copies/INDEX-CLOCK-HASH                      the database as of an entry, with Lightraft's own tables; the name
+ *                                                  ends in -link if it refers to the history that was restored
+ *     cluster/HASH                                 an empty file, named after the cluster
  *     proofs/INDEX-TIME                            a trial restore up to that copy gave the same content
  *   20261223T070000Z-0badcafe_20261222T182900Z-5f0c9a1e_1234/
  *                                                  continues the first folder after entry 1234

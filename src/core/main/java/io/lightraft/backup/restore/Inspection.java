@@ -21,7 +21,7 @@ import java.util.concurrent.Future;
  * The result of checking all copies and pieces of a branch for damage.
  *
  * @param usable the branch without the damaged files
- * @param faults one message for each damaged file, which names it
+ * @param faults one message for each damaged file, which names it. A copy with another key is not damaged, but not usable either
  */
 public record Inspection(Branch usable, List<String> faults) {
 
@@ -31,7 +31,7 @@ public record Inspection(Branch usable, List<String> faults) {
         void run() throws IOException;
     }
 
-    private record FileCheck(String path, Future<?> check) {}
+    private record FileCheck(String path, boolean isCopy, Future<?> check) {}
 
     /**
      * Reads and checks all copies and pieces of a branch.
@@ -47,10 +47,10 @@ public record Inspection(Branch usable, List<String> faults) {
             int files = branch.copies().size() + branch.pieces().size();
             int done = 0;
             for (CopyName copy : branch.copies()) {
-                underWay.add(read(readers, copy.path(), () -> copy.check(place)));
+                underWay.add(read(readers, copy.path(), true, () -> copy.check(place)));
             }
             for (PieceName piece : branch.pieces()) {
-                underWay.add(read(readers, piece.path(), () -> piece.check(place)));
+                underWay.add(read(readers, piece.path(), false, () -> piece.check(place)));
                 if (underWay.size() > 2 * READERS) {
                     await(underWay.remove(), damaged, faults);
                     progress.at(RestoreProgress.FILES, ++done, files);
@@ -66,8 +66,8 @@ public record Inspection(Branch usable, List<String> faults) {
         }
     }
 
-    private static FileCheck read(ExecutorService readers, String path, Check check) {
-        return new FileCheck(path, readers.submit(() -> {
+    private static FileCheck read(ExecutorService readers, String path, boolean isCopy, Check check) {
+        return new FileCheck(path, isCopy, readers.submit(() -> {
             check.run();
             return path;
         }));
@@ -85,7 +85,9 @@ public record Inspection(Branch usable, List<String> faults) {
             }
             PlaceException.throwIfTemporary(failure);
             damaged.add(reading.path());
-            faults.add(String.valueOf(failure.getMessage()));
+            if (!reading.isCopy() || !PlaceException.isOtherKey(failure)) {
+                faults.add(String.valueOf(failure.getMessage()));
+            }
         }
     }
 }

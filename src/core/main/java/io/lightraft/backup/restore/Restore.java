@@ -4,6 +4,7 @@ import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
 import io.lightraft.backup.archive.Copy;
+import io.lightraft.backup.archive.CopyLink;
 import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.archive.History;
 import io.lightraft.backup.archive.Piece;
@@ -11,6 +12,8 @@ import io.lightraft.backup.archive.PieceName;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceException;
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
+import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.EntryType;
 import io.lightraft.sql.apply.DatabaseCopies;
@@ -19,12 +22,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -63,29 +64,29 @@ public final class Restore {
      * @param file the file to create; after a failure the caller must delete what is left of it
      */
     public RestoredState run(@Nullable String branchId, Target target, Path file) throws IOException {
-        Archive archive = Archive.read(place);
-        List<Branch> branches = branchId == null
-                ? ClusterChoice.among(place, archive.branches(), here.cluster())
-                : List.of(find(archive, branchId));
-        List<Start> starts = starts(branches, target);
-        for (Start start : starts) {
+        BranchChoice choice = BranchChoice.of(place, Archive.read(place), branchId, here.cluster(), target);
+        remarks.addAll(choice.remarks());
+        List<CopyName> copies = choice.branch().copies().stream()
+                .filter(target::includes)
+                .sorted(target.newestLast().reversed())
+                .toList();
+        String failures = "";
+        for (CopyName name : copies) {
             Copy copy;
             try {
-                copy = fetch(start.copy(), file);
+                copy = fetch(name, file);
             } catch (IOException e) {
                 DatabaseCopies.delete(file);
-                if (start.equals(starts.get(starts.size() - 1))) {
-                    throw e;
-                }
                 PlaceException.throwIfTemporary(e);
-                remarks.add(e.getMessage() + ". An earlier database copy was used instead.");
+                failures += (failures.isEmpty() ? "" : ". ") + e.getMessage();
                 continue;
             }
-            noteOthers(branches, start.branch(), target);
-            noteUnusable(branches, start.branch(), target);
-            return apply(start, copy, target, file);
+            if (!failures.isEmpty()) {
+                remarks.add(failures + ". An earlier database copy was used instead.");
+            }
+            return apply(new Start(choice.branch(), name), copy, target, file);
         }
-        throw new IOException("there is nothing to restore at " + place);
+        throw new IOException(failures);
     }
 
     /**
@@ -97,99 +98,39 @@ public final class Restore {
         return apply(new Start(branch, from), copy, Target.NEWEST, file);
     }
 
-    private Branch find(Archive archive, String branchId) throws IOException {
-        return archive.find(branchId)
-                .orElseThrow(() -> new IOException("there is no branch " + branchId + " at " + place
-                        + "; run the backups command to list the branches"));
-    }
-
     /** Restores from the given copy, without falling back to an earlier one. */
     RestoredState run(CopyName from, Branch branch, Target target, Path file) throws IOException {
         return apply(new Start(branch, from), fetch(from, file), target, file);
     }
 
-    /** Picks the branch that comes closest to the target, and returns its copies up to the target, newest first. */
-    private List<Start> starts(List<Branch> branches, Target target) throws IOException {
-        List<CopyName> all =
-                branches.stream().flatMap(branch -> branch.copies().stream()).toList();
-        if (all.isEmpty()) {
-            throw new IOException("the backup has no database copy at " + place
-                    + (branches.isEmpty() ? "" : "; see GET /admin/backup on the cluster for the reason"));
-        }
-        List<Branch> usable = branches.stream()
-                .filter(branch -> branch.copies().stream().anyMatch(target::includes))
-                .toList();
-        if (usable.isEmpty()) {
-            CopyName first = all.stream()
-                    .min(Comparator.comparing(CopyName::clockMillis).thenComparing(CopyName::index))
-                    .orElseThrow();
-            throw new IOException("the backup at " + place + " does not go back that far: it begins at "
-                    + time(first.clockMillis()) + ", with index " + first.index());
-        }
-        String chosen = nearest(usable, target);
-        return usable.stream()
-                .filter(branch -> branch.id().equals(chosen))
-                .flatMap(branch ->
-                        branch.copies().stream().filter(target::includes).map(copy -> new Start(branch, copy)))
-                .sorted(Comparator.comparing(Start::copy, target.newestLast()).reversed())
-                .toList();
+    /** Creates the file with the state of a copy. */
+    Copy fetch(CopyName name, Path file) throws IOException {
+        return name.isLink()
+                ? follow(name.readLink(place), file)
+                : name.read(place, file, (bytes, of) -> progress.at(RestoreProgress.COPY, bytes, of));
     }
 
-    /** Returns the id of the branch with the latest write before the target. */
-    private String nearest(List<Branch> branches, Target target) throws IOException {
-        Map<String, Long> nearness = new TreeMap<>();
-        for (Branch branch : branches) {
-            PieceName across = branch.pieceSpanning(target.millis()).orElse(null);
-            nearness.put(
-                    branch.id(),
-                    across == null || branches.size() == 1 ? target.nearness(branch) : lastClock(across, target));
-        }
-        return nearness.entrySet().stream()
-                .max(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
-                .orElseThrow()
-                .getKey();
-    }
-
-    private long lastClock(PieceName name, Target target) throws IOException {
+    /** Repeats the restore with which a cluster began. */
+    private Copy follow(CopyLink link, Path file) throws IOException {
+        String what = "the cluster was restored from " + link.parent() + ", and repeating that restore ";
         try {
-            return name.read(place).entries().stream()
-                    .mapToLong(Piece::clockMillis)
-                    .filter(clock -> clock <= target.millis())
-                    .max()
-                    .orElse(0);
+            Restore parent = new Restore(place, here, progress);
+            remarks.addAll(parent.run(link.parent(), Target.index(link.index() - 1), file)
+                    .remarks());
         } catch (IOException e) {
             PlaceException.throwIfTemporary(e);
-            return name.earliestMillis();
+            throw new IOException(what + "failed: " + e.getMessage(), e);
         }
-    }
-
-    /** Adds a remark for each branch that has later writes, but no copy to start from. */
-    private void noteUnusable(List<Branch> branches, Branch chosen, Target target) {
-        branches.stream()
-                .filter(branch -> branch.copies().isEmpty()
-                        && target.index() == Long.MAX_VALUE
-                        && target.nearness(branch) > target.nearness(chosen))
-                .forEach(branch -> remarks.add(branch.id() + " has later writes, up to " + time(branch.latestMillis())
-                        + ", but they can't be restored until it has a database copy."));
-    }
-
-    /** Adds a remark if other branches also cover the target. */
-    private void noteOthers(List<Branch> branches, Branch chosen, Target target) {
-        List<String> others = branches.stream()
-                .filter(branch -> !branch.id().equals(chosen.id()))
-                .filter(branch -> branch.copies().stream().anyMatch(target::includes)
-                        && (target.millis() == Long.MAX_VALUE || branch.latestMillis() >= target.millis()))
-                .map(branch -> branch.id() + " (up to " + time(branch.latestMillis()) + ")")
-                .toList();
-        if (!others.isEmpty()) {
-            remarks.add(
-                    "Using branch " + chosen.id() + ". Other branches also cover that time; select one with --branch: "
-                            + String.join(", ", others) + ".");
+        try (DetachedState state = DetachedState.open(file)) {
+            // A restore ignores the membership, so any will do.
+            state.begin(
+                    new AppliedPosition(link.index(), link.term(), ConfState.ofVoters(List.of(1L))),
+                    UUID.fromString(link.origin().lineage()));
         }
-    }
-
-    Copy fetch(CopyName name, Path file) throws IOException {
-        return name.read(place, file, (bytes, of) -> progress.at(RestoreProgress.COPY, bytes, of));
+        if (!DetachedState.contentHash(file).equals(link.contentHash())) {
+            throw new IOException(what + "gave different content. " + String.join(" ", remarks));
+        }
+        return link.asCopy();
     }
 
     private RestoredState apply(Start start, Copy copy, Target target, Path file) throws IOException {
@@ -222,6 +163,11 @@ public final class Restore {
             if (target.index() != Long.MAX_VALUE && reached < target.index()) {
                 throw new IOException("the backup ends at index " + reached + "; " + target.index()
                         + " was never saved in " + branch.id());
+            }
+            if (target.equals(Target.NEWEST) && reached < branch.lastKnownIndex()) {
+                throw new IOException("the history " + branch.id() + " went up to index " + branch.lastKnownIndex()
+                        + ", but its files after index " + reached + " are missing or damaged. --index " + reached
+                        + " restores the state up to there");
             }
             return new RestoredState(branch, copy, reached, state.applied().term(), clockMillis, remarks);
         }

@@ -6,6 +6,7 @@ import io.lightraft.backup.archive.Copy;
 import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.archive.Proof;
 import io.lightraft.backup.store.api.Place;
+import io.lightraft.backup.store.api.PlaceException;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.apply.DetachedState;
 import java.io.IOException;
@@ -39,10 +40,7 @@ public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progr
     public Result run(Branch branch) throws IOException {
         CopyName copy = branch.newestCopy()
                 .orElseThrow(() -> new IOException("there is no database copy in " + branch.id() + " at " + place));
-        CopyName from = branch.copies().stream()
-                .filter(each -> each.index() < copy.index())
-                .reduce((earlier, later) -> later)
-                .orElse(null);
+        CopyName from = previous(branch, copy);
         try {
             if (from != null) {
                 RestoredState restored =
@@ -59,6 +57,27 @@ public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progr
         } finally {
             DatabaseCopies.delete(file);
         }
+    }
+
+    /**
+     * Returns the copy before the given one, or null. A link doesn't count, because users may delete the folders that
+     * it refers to. Nor does a copy that a node made with its own key during a key change.
+     */
+    private @Nullable CopyName previous(Branch branch, CopyName copy) throws IOException {
+        for (int i = branch.copies().size() - 1; i >= 0; i--) {
+            CopyName each = branch.copies().get(i);
+            try {
+                if (each.index() < copy.index() && !each.isLink()) {
+                    each.readHead(place);
+                    return each;
+                }
+            } catch (IOException e) {
+                if (!PlaceException.isOtherKey(e)) {
+                    throw e;
+                }
+            }
+        }
+        return null;
     }
 
     /** Stores a proof at the place, where other nodes and commands can see it. */

@@ -91,6 +91,7 @@ public final class ContinuousBackup implements AutoCloseable {
      * Creates a node's part in the backup; {@link #start} starts it.
      *
      * @param directory where copies of the database are made; emptied when the node starts
+     * @param restored the file that {@code restore --node} leaves; it need not exist
      */
     public ContinuousBackup(
             BackupOptions options,
@@ -101,7 +102,8 @@ public final class ContinuousBackup implements AutoCloseable {
             SqliteStateMachine state,
             DurableLog durableLog,
             PeerCalls peers,
-            Path directory) {
+            Path directory,
+            Path restored) {
         this.replica = replica;
         this.state = state;
         this.place = place;
@@ -119,9 +121,10 @@ public final class ContinuousBackup implements AutoCloseable {
                 directory,
                 nodeId);
         this.saver = new LogSaver(place, log, origin, Instant::now);
-        if (firstApplied <= EmptyState.INDEX) {
-            saver.beginWith(new EmptyState(directory, options.limits()));
-        }
+        saver.beginWith(
+                firstApplied <= EmptyState.INDEX
+                        ? new EmptyState(directory, options.limits())
+                        : RestoredStart.read(restored));
         this.leader = new SavingLeader(place, options, origin, work(), saver, copies);
         saving = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(nodeId, "backup"));
         reporting = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(nodeId, "backup-tell"));
@@ -182,6 +185,7 @@ public final class ContinuousBackup implements AutoCloseable {
             maker.make(own);
         }
         BackupStatus status = status();
+        reported = status; // shown until the next leader reports
         for (ReplicaStatus.MemberStatus member : now.members()) {
             NodeId other = member.member().nodeId();
             if (!other.equals(nodeId) && status != null) {
@@ -235,9 +239,17 @@ public final class ContinuousBackup implements AutoCloseable {
         if (!saves()) {
             return isLeaderSilent() ? BackupStatus.silent(place.toString(), reported, silence()) : reported;
         }
+        boolean knowsCopies = leader.knowsCopies();
         SavingLeader.State now = leader.state();
         Progress progress = now.progress();
-        CopySchedule.NewestCopy copy = now.copy();
+        CopySchedule.NewestCopy newest = now.copy();
+        SavedCopy copy = newest == null ? null : new SavedCopy(newest.index(), newest.madeAt());
+        Instant proven = now.provenMillis() == 0 ? null : Instant.ofEpochMilli(now.provenMillis());
+        BackupStatus before = reported;
+        if (!knowsCopies && before != null) { // what the previous leader reported still holds
+            copy = before.copy();
+            proven = before.proven();
+        }
         return new BackupStatus(
                 place.toString(),
                 nodeId,
@@ -249,9 +261,9 @@ public final class ContinuousBackup implements AutoCloseable {
                         : Math.max(unsavedSeconds(progress.savedIndex()), secondsSince(now.withoutCopySince())),
                 now.failure(),
                 now.warning(),
-                copy == null ? null : new SavedCopy(copy.index(), copy.madeAt()),
+                copy,
                 now.copyFailure(),
-                now.provenMillis() == 0 ? null : Instant.ofEpochMilli(now.provenMillis()),
+                proven,
                 now.doubt());
     }
 

@@ -34,12 +34,11 @@ final class CopySchedule {
      *
      * @param provenAt when a trial restore last matched this copy; null if never
      */
-    void resetForBranch(@Nullable NewestCopy copyThere, @Nullable Instant provenAt, Instant now) {
+    void resetForBranch(@Nullable NewestCopy copyThere, @Nullable Instant provenAt) {
         newest = copyThere;
         proven = provenAt == null ? Pause.NONE : new Pause(provenAt, MAX_AGE);
         copying.reset();
         proving.reset();
-        proving.failed(now); // another node may be running a trial right now
     }
 
     @Nullable

@@ -1,6 +1,7 @@
 package io.lightraft.backup.save;
 
 import io.lightraft.backup.archive.BackupOrigin;
+import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.membership.ClusterBootstrap;
@@ -20,16 +21,17 @@ import java.util.UUID;
  * @param directory where the temporary file goes
  * @param limits the limits that a new cluster starts with
  */
-record EmptyState(Path directory, ClusterLimits limits) {
+record EmptyState(Path directory, ClusterLimits limits) implements FirstCopy {
 
     static final long INDEX = ClusterBootstrap.FIRST_INDEX;
 
-    /**
-     * Creates the empty database and stores it at the place.
-     *
-     * @param clockMillis the timestamp of the cluster's first write
-     */
-    void store(Place place, BackupOrigin origin, String folder, long clockMillis) throws IOException {
+    @Override
+    public long index() {
+        return INDEX;
+    }
+
+    @Override
+    public CopyName store(Place place, BackupOrigin origin, String folder, long clockMillis) throws IOException {
         Path file = directory.resolve("backup-" + UUID.randomUUID());
         try {
             try (SqliteStateMachine state = SqliteStateMachine.open(file, limits)) {
@@ -37,7 +39,7 @@ record EmptyState(Path directory, ClusterLimits limits) {
                 state.bootstrap(
                         new AppliedPosition(INDEX, ClusterBootstrap.FIRST_TERM, ConfState.ofVoters(List.of(1L))));
             }
-            new CopyUpload(place, origin, folder).store(file, clockMillis);
+            return new CopyUpload(place, origin, folder).store(file, clockMillis);
         } finally {
             DatabaseCopies.delete(file);
         }

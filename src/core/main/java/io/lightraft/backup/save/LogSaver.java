@@ -3,6 +3,7 @@ package io.lightraft.backup.save;
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
+import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.archive.FolderName;
 import io.lightraft.backup.archive.HistoryDigest;
 import io.lightraft.backup.archive.Piece;
@@ -72,8 +73,11 @@ final class LogSaver {
 
     private final LoadWatch loads = new LoadWatch();
 
-    /** The empty database for a new cluster's first branch. Null if the cluster is older than this process. */
-    private @Nullable EmptyState emptyState;
+    /** The state with which the cluster began, until it has a branch. Null if this node doesn't know it. */
+    private @Nullable FirstCopy firstCopy;
+
+    /** The last folder that this node has stored the cluster's label in. */
+    private @Nullable FolderName labelled;
 
     /** The index where the last new branch began. */
     private long begunAt = -1;
@@ -91,8 +95,8 @@ final class LogSaver {
         this.clock = clock;
     }
 
-    void beginWith(EmptyState newEmptyState) {
-        emptyState = newEmptyState;
+    void beginWith(@Nullable FirstCopy first) {
+        firstCopy = first;
     }
 
     /**
@@ -168,6 +172,11 @@ final class LogSaver {
         PieceName name = piece.name(before.branch().folder().toString(), after, isLoad);
         place.write(name.path(), piece::writeTo);
         own = before.branch().id();
+        if (!before.branch().folder().equals(labelled)) {
+            place.write(
+                    Archive.labelPath(before.branch().folder(), piece.origin().cluster()), out -> {});
+            labelled = before.branch().folder();
+        }
         digest = after;
         progress = new Progress(
                 before.branch(),
@@ -199,6 +208,7 @@ final class LogSaver {
             long proving = last.last() <= applied ? matchIndex(branch, last) : 0;
             if (proving > 0) {
                 digest = last.after();
+                firstCopy = null;
                 boolean isOwn = folder.id().equals(own) && !archive.isContinued(folder);
                 FolderName next = isOwn ? folder : folder.next(clock.get(), last.last());
                 logger.info("the backup continues in folder {} of {}, after index {}", next, place, last.last());
@@ -212,7 +222,7 @@ final class LogSaver {
             }
             otherFolder = otherFolder == null ? folder.id() : otherFolder;
         }
-        if (emptyState() != null && firstClock(applied) == 0) {
+        if (firstCopy() instanceof EmptyState && firstClock(applied) == 0) {
             return null; // the cluster's first command isn't applied yet
         }
         return begin(
@@ -327,7 +337,10 @@ final class LogSaver {
             if (!wanted.equals(read(first, piece.last()))) {
                 return 0;
             }
-            if (hasCommand(wanted)) {
+            // A restored cluster has no command until its first write. Then its whole log has been compared.
+            if (hasCommand(wanted)
+                    || (first == log.firstIndex()
+                            && first == branch.pieces().get(0).first())) {
                 return first;
             }
         }
@@ -352,9 +365,9 @@ final class LogSaver {
         return Math.max(log.firstIndex(), applied) - 1;
     }
 
-    /** Returns the empty database if it is known and the log still has its first entry, otherwise null. */
-    private @Nullable EmptyState emptyState() {
-        return log.firstIndex() == EmptyState.INDEX + 1 ? emptyState : null;
+    /** Returns the state with which the cluster began, if it is known and the log still follows it. */
+    private @Nullable FirstCopy firstCopy() {
+        return firstCopy != null && log.firstIndex() == firstCopy.index() + 1 ? firstCopy : null;
     }
 
     private long firstClock(long applied) throws IOException {
@@ -373,16 +386,18 @@ final class LogSaver {
     private Progress begin(long applied, @Nullable String alarm, String why) throws IOException {
         FolderName folder = FolderName.first(clock.get());
         digest = new HistoryDigest();
-        EmptyState empty = emptyState();
-        if (empty != null) {
-            empty.store(place, origin.get(), folder.toString(), firstClock(applied));
+        FirstCopy first = firstCopy();
+        CopyName copy = first == null ? null : first.store(place, origin.get(), folder.toString(), firstClock(applied));
+        firstCopy = null;
+        Branch branch = Branch.empty(folder);
+        if (copy != null) {
             own = folder.id();
-            emptyState = null;
+            branch = new Branch(folder, List.of(), List.of(copy), List.of(), 0);
         }
-        long before = empty == null ? beginning(applied) : EmptyState.INDEX;
+        long before = copy == null ? beginning(applied) : copy.index();
         logger.info("starting a new backup in folder {} of {}, because {}", folder, place, why);
         begunAt = before;
-        progress = new Progress(Branch.empty(folder), before, before, before + 1, 0, warning(alarm, folder));
+        progress = new Progress(branch, before, before, before + 1, 0, warning(alarm, folder));
         return progress;
     }
 }

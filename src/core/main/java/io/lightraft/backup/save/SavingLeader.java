@@ -3,6 +3,7 @@ package io.lightraft.backup.save;
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
+import io.lightraft.backup.archive.BranchInfo;
 import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.archive.FolderName;
 import io.lightraft.backup.archive.Proof;
@@ -22,6 +23,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,9 +40,6 @@ final class SavingLeader {
     private static final Duration CLEANUP_INTERVAL = Duration.ofDays(1);
 
     private static final Duration COMPARISON_INTERVAL = Duration.ofMinutes(10);
-
-    /** How long a file server may take to show one node what another has written. */
-    private static final Duration UNTIL_SEEN = Duration.ofMinutes(10);
 
     /** The longest time spent deleting files in one go. */
     private static final Duration MAX_CLEANUP_TIME = Duration.ofSeconds(2);
@@ -67,7 +67,6 @@ final class SavingLeader {
         Instant withoutCopySince() {
             return progress == null
                             || copy != null
-                            || progress.branchBegins() == EmptyState.INDEX
                             || !progress.branch().copies().isEmpty()
                     ? null
                     : progress.branch().begun();
@@ -118,7 +117,12 @@ final class SavingLeader {
     private final Deque<String> obsolete = new ArrayDeque<>();
 
     /** The id of the branch whose copies have been read, or null. */
-    private @Nullable String knownBranch;
+    private volatile @Nullable String knownBranch;
+
+    /** Watches the files of {@link #knownBranch}. */
+    private @Nullable BackupWatch watch;
+
+    private volatile @Nullable String watchWarning;
 
     private long savedBytes;
     private volatile boolean stopping;
@@ -142,15 +146,22 @@ final class SavingLeader {
     State state() {
         State now = state;
         Progress progress = saver.progress();
-        String ofBranch = progress == null ? null : progress.warning();
+        String warnings = Stream.of(watchWarning, progress == null ? null : progress.warning(), now.warning)
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining(". "));
         return new State(
                 progress,
                 now.failure,
-                ofBranch == null ? now.warning : ofBranch,
+                warnings.isEmpty() ? null : warnings,
                 now.copy,
                 now.copyFailure,
                 now.provenMillis,
                 now.doubt);
+    }
+
+    /** Whether {@link #state} has the copy and the proof yet. A new leader must first read them. Thread-safe. */
+    boolean knowsCopies() {
+        return knownBranch != null;
     }
 
     /** Resets the leader's state. Call this while this node is not the leader. */
@@ -164,6 +175,8 @@ final class SavingLeader {
             untilComparison = Pause.NONE;
             obsolete.clear();
             knownBranch = null;
+            watch = null;
+            watchWarning = null;
         }
     }
 
@@ -195,7 +208,8 @@ final class SavingLeader {
             lookForOtherClusters(now);
         }
         progress = saver.progress();
-        if (progress != null && loadCopiesIfBranchChanged(progress.branch(), now)) {
+        if (progress != null && loadCopiesIfBranchChanged(progress.branch())) {
+            checkFiles(now, progress);
             orderCopies(now, progress, status, report);
         }
     }
@@ -226,11 +240,12 @@ final class SavingLeader {
      * Reads the branch's copies if the branch has changed, as after an election or a gap in the log. Returns whether
      * they are known now.
      */
-    private boolean loadCopiesIfBranchChanged(Branch branch, Instant now) {
+    private boolean loadCopiesIfBranchChanged(Branch branch) {
         if (!branch.id().equals(knownBranch)) {
             try {
-                readNewestCopy(branch, now);
+                readNewestCopy(branch);
                 copies.forget();
+                watch = new BackupWatch(place, origin.get());
                 knownBranch = branch.id();
             } catch (IOException e) {
                 logger.debug("can't list the database copies in {} yet: {}", branch.id(), e.getMessage());
@@ -240,9 +255,9 @@ final class SavingLeader {
     }
 
     /** Reads the branch's newest copy into the schedule. An unreadable copy counts as no copy. */
-    private void readNewestCopy(Branch branch, Instant now) throws IOException {
+    private void readNewestCopy(Branch branch) throws IOException {
         CopyName newest = branch.newestCopy()
-                .filter(copy -> copy.index() > EmptyState.INDEX)
+                .filter(copy -> !copy.isEmptyState() && !copy.isLink())
                 .orElse(null);
         NewestCopy copy = null;
         if (newest != null) {
@@ -261,15 +276,26 @@ final class SavingLeader {
                 .map(proof -> Instant.ofEpochMilli(proof.atMillis()))
                 .max(Comparator.naturalOrder())
                 .orElse(null);
-        schedule.resetForBranch(copy, provenAt, now);
+        schedule.resetForBranch(copy, provenAt);
         long proven = branch.newestProof().map(Proof::atMillis).orElse(0L);
         state = state.withCopy(copy, null, proven, null);
+    }
+
+    /** Orders a new copy if files have disappeared. Until it is verified, nothing counts as proven. */
+    private void checkFiles(Instant now, Progress progress) {
+        BackupWatch files = Objects.requireNonNull(watch);
+        if (state.failure == null && files.isLost(now, progress, schedule.newest())) {
+            schedule.resetForBranch(null, null);
+            state = state.withCopy(null, null, 0, null);
+        }
+        watchWarning = files.warning();
     }
 
     private void orderCopies(Instant now, Progress progress, ReplicaStatus status, @Nullable CopyReport report) {
         CopyReport end = copies.checkReport(report, now);
         if (end != null) {
             end(now, end);
+            checkFiles(now, progress);
         }
         if (copies.isWaiting()) {
             return;
@@ -315,7 +341,8 @@ final class SavingLeader {
         if (report.clockMillis() > 0) {
             copy = new NewestCopy(report.index(), Instant.ofEpochMilli(report.clockMillis()), origin.get());
             schedule.recordCopy(copy);
-            untilCleaning = new Pause(now, UNTIL_SEEN);
+            untilCleaning = new Pause(now, BackupWatch.UNTIL_SEEN);
+            Objects.requireNonNull(watch).copied(now);
         }
         String doubt = report.doubt();
         if (doubt == null) {
@@ -346,10 +373,7 @@ final class SavingLeader {
         }
     }
 
-    /**
-     * The daily check: verifies that no files are missing and nobody else writes to this branch, and queues expired
-     * files for deletion.
-     */
+    /** The daily check: verifies that nobody else writes to this branch, and queues expired files for deletion. */
     private void clean(Instant now, Progress progress) {
         untilCleaning = new Pause(now, CLEANUP_INTERVAL);
         try {
@@ -360,46 +384,27 @@ final class SavingLeader {
                 untilSave = Pause.NONE;
                 return;
             }
-            String warning = missing(own, progress);
-            if (warning != null) {
-                logger.warn("{}", warning);
-                readNewestCopy(own, now);
-                schedule.ask();
-            } else if (!options.kept().isZero()) {
+            if (!options.kept().isZero() && BackupWatch.isComplete(own, progress, schedule.newest())) {
                 obsolete.addAll(obsolete(archive, own, now));
                 if (!obsolete.isEmpty()) {
                     logger.info("deleting {} old backup files", obsolete.size());
                 }
             }
-            state = state.withWarning(warning);
+            state = state.withWarning(null);
         } catch (IOException e) {
             logger.debug("can't list the backup files: {}", e.getMessage());
         }
     }
 
-    /** Returns a warning if somebody has deleted the newest copy or part of the log after it, otherwise null. */
-    private @Nullable String missing(Branch own, Progress progress) {
-        NewestCopy copy = schedule.newest();
-        boolean isThere = copy == null
-                || own.copies().stream().anyMatch(each -> each.index() == copy.index())
-                        && own.lastContiguousIndex(copy.index() + 1) >= progress.savedIndex();
-        return isThere
-                ? null
-                : "backup files were deleted from " + own.id() + " at " + place
-                        + ", perhaps by a lifecycle rule of the store. A new database copy is being made; earlier"
-                        + " points in time may be lost";
-    }
-
     /** Finds files that nobody needs any more. Files of other clusters at the same place are left alone. */
     private List<String> obsolete(Archive archive, Branch own, Instant now) throws IOException {
-        List<Branch> branches = new ArrayList<>();
-        for (Branch branch : archive.branches()) {
-            BackupOrigin writer = Archive.originOf(place, branch);
-            if (writer != null && writer.isSameCluster(origin.get())) {
-                branches.add(branch);
-            }
-        }
-        return Retention.obsolete(own, branches, options.kept(), now);
+        List<Branch> branches = BranchInfo.readAll(place, archive).stream()
+                .filter(each -> each.isSameCluster(origin.get()))
+                .map(BranchInfo::branch)
+                .toList();
+        List<String> paths = new ArrayList<>(Retention.obsolete(own, branches, options.kept(), now));
+        paths.addAll(archive.unusedLabels(origin.get().cluster()));
+        return paths;
     }
 
     private void deleteSome() {

@@ -79,18 +79,17 @@ final class EncryptedPlace implements Place {
         String piece = name + " in " + place;
         if (key == null) {
             if (encrypted) {
-                throw PlaceException.permanent(
-                        piece + " is encrypted: specify the key file that it was written with (keyFile)", null);
+                throw PlaceException.otherKey(
+                        piece + " is encrypted: specify the key file that it was written with (keyFile)");
             }
             in.unread(head);
             return in;
         }
         if (!encrypted) {
-            throw PlaceException.permanent(
-                    piece
-                            + " is not encrypted, or not by this release, but a key file is set. To read it, remove"
-                            + " keyFile; to encrypt from now on, use a new backup location",
-                    null);
+            String message = piece
+                    + " is not encrypted, or not by this release, but a key file is set. To read it, remove keyFile";
+            boolean isPlain = new String(head, StandardCharsets.US_ASCII).startsWith("Lightraft ");
+            throw isPlain ? PlaceException.otherKey(message) : PlaceException.permanent(message, null);
         }
         if (head.length < HEAD) {
             throw PlaceException.permanent(piece + " is damaged: its header is truncated", null);
@@ -99,10 +98,9 @@ final class EncryptedPlace implements Place {
         byte[] fingerprint = new byte[BackupKey.FINGERPRINT_BYTES];
         rest.get(fingerprint);
         if (!Arrays.equals(fingerprint, key.fingerprint())) {
-            throw PlaceException.permanent(
+            throw PlaceException.otherKey(
                     piece + " is encrypted with a different key (" + BackupKey.describe(fingerprint) + ") than that of "
-                            + key + ": specify the key file that it was written with",
-                    null);
+                            + key + ": specify the key file that it was written with");
         }
         byte[] salt = new byte[SALT];
         rest.get(salt);

@@ -284,6 +284,11 @@ public final class InternalTables {
         return new UUID(UUID.nameUUIDFromBytes(voters).getMostSignificantBits(), 0);
     }
 
+    /** Whether a lineage comes from {@link #firstLineage}. Those of restored and recovered clusters are random UUIDs. */
+    public static boolean isFirstLineage(String lineage) {
+        return lineage.matches("\\p{XDigit}{8}-\\p{XDigit}{4}-3.*");
+    }
+
     public static boolean isIncomplete(String lineage) {
         return lineage.endsWith(INCOMPLETE);
     }

@@ -237,20 +237,6 @@ class RestoreTests {
     }
 
     @Test
-    void laterWritesWithoutACopyAreNamed() throws IOException {
-        cluster.save();
-        for (int i = 0; i < 5; i++) {
-            cluster.write("INSERT INTO t(b) VALUES(1)");
-        }
-        cluster.drop(5);
-        cluster.saveLog();
-        assertThat(restore(Target.NEWEST).remarks())
-                .singleElement()
-                .asString()
-                .contains("until it has a database copy");
-    }
-
-    @Test
     void whereAClockWasSetBackBothMomentsAreNamed() throws IOException {
         cluster.save();
         Instant before = cluster.now;

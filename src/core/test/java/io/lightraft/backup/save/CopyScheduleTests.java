@@ -19,7 +19,7 @@ class CopyScheduleTests {
 
     @BeforeEach
     void oneIsThere() {
-        schedule.resetForBranch(new NewestCopy(100, NOW, HERE), NOW, NOW);
+        schedule.resetForBranch(new NewestCopy(100, NOW, HERE), NOW);
     }
 
     private @Nullable String reason(Instant now, long savedIndex) {
@@ -33,7 +33,7 @@ class CopyScheduleTests {
     @Test
     void aBranchWithoutACopyGetsOne() {
         assertThat(reason(NOW, 100)).isNull();
-        schedule.resetForBranch(null, null, NOW);
+        schedule.resetForBranch(null, null);
         assertThat(reason(NOW, 100)).contains("no copy yet");
     }
 
@@ -54,7 +54,7 @@ class CopyScheduleTests {
     void aLoadAnotherReleaseAndAnOperatorWantOneAtOnce() {
         assertThat(reason(NOW, 101, 100)).isNull();
         assertThat(reason(NOW, 101, 101)).contains("loaded");
-        schedule.resetForBranch(new NewestCopy(100, NOW, new BackupOrigin("test", "a", "2.0", "3.54")), NOW, NOW);
+        schedule.resetForBranch(new NewestCopy(100, NOW, new BackupOrigin("test", "a", "2.0", "3.54")), NOW);
         assertThat(reason(NOW, 100)).contains("release has changed");
         schedule.recordCopy(new NewestCopy(100, NOW, HERE));
         schedule.ask();
@@ -65,7 +65,7 @@ class CopyScheduleTests {
 
     @Test
     void whatFailsIsTriedAgainWithGrowingPauses() {
-        schedule.resetForBranch(null, null, NOW);
+        schedule.resetForBranch(null, null);
         schedule.failed(NOW);
         assertThat(reason(NOW.plusSeconds(59), 100)).isNull();
         assertThat(reason(NOW.plusSeconds(60), 100)).isNotNull();
@@ -94,8 +94,7 @@ class CopyScheduleTests {
 
     @Test
     void theNextLeaderProvesWhatIsNot() {
-        schedule.resetForBranch(new NewestCopy(100, NOW, HERE), null, NOW);
-        assertThat(schedule.wantsProof(NOW)).as("another may be at it").isFalse();
-        assertThat(schedule.wantsProof(NOW.plus(Duration.ofMinutes(10)))).isTrue();
+        schedule.resetForBranch(new NewestCopy(100, NOW, HERE), null);
+        assertThat(schedule.wantsProof(NOW)).isTrue();
     }
 }

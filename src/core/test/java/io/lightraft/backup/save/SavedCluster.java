@@ -49,7 +49,7 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     public final Path directory;
-    public final Place place;
+    public Place place;
     private final String name;
     private final SqliteStateMachine state;
     private final List<Entry> entries = new ArrayList<>();
@@ -67,6 +67,9 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
     final NavigableSet<Long> altered = new TreeSet<>();
 
     public String sqlite = DetachedState.sqliteRelease();
+
+    /** Replaces the lineage in the files that are saved, as if the cluster had been restored or recovered. */
+    public @Nullable String lineage;
 
     public SavedCluster(Path directory) throws IOException {
         this(directory, "test", directory.resolve("backup"));
@@ -90,6 +93,25 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
         clone.now = now;
         clone.dropped = dropped;
         return clone;
+    }
+
+    /** Restarts the cluster with a new encryption key, and returns the key's file. */
+    public Path changeKey() throws IOException {
+        Path key = Files.writeString(
+                directory.resolve("key-" + random.nextLong()), UUID.randomUUID().toString());
+        place.close();
+        place = Places.open(new PlaceSettings(backup.toString(), null, null, key));
+        restart();
+        now = now.plusSeconds(60);
+        return key;
+    }
+
+    /** Returns the cluster that these nodes form a minute later, after all their disks were lost. */
+    public SavedCluster blank(Path toDirectory) throws IOException {
+        SavedCluster blank = new SavedCluster(toDirectory, name, backup);
+        blank.now = now.plusSeconds(60);
+        blank.writeNothing(1); // gives the first command another seed, and so the cluster another lineage
+        return blank;
     }
 
     /** Simulates a restart of all processes. */
@@ -171,7 +193,7 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
     }
 
     BackupOrigin origin() {
-        return new BackupOrigin(name, state.lineage(), "1", sqlite);
+        return new BackupOrigin(name, lineage == null ? state.lineage() : lineage, "1", sqlite);
     }
 
     /** Adds a copy of the current state to the folder in which a branch ends. */

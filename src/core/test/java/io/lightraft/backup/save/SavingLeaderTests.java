@@ -4,22 +4,15 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.backup.archive.Archive;
-import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
 import io.lightraft.backup.archive.Copy;
 import io.lightraft.backup.archive.CopyName;
-import io.lightraft.backup.archive.Proof;
-import io.lightraft.backup.restore.Restore;
-import io.lightraft.backup.restore.RestoreProgress;
 import io.lightraft.backup.restore.Target;
-import io.lightraft.backup.store.api.PlaceSettings;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
-import io.lightraft.sql.apply.DatabaseCopies;
-import io.lightraft.sql.connection.ClusterLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -30,99 +23,10 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what a leader does for the backup, second by second. Copies are made instantly here. */
-class SavingLeaderTests {
-
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
-
-    private static final ReplicaStatus ALONE = new ReplicaStatus(
-            NodeId.of(0),
-            NodeRole.LEADER,
-            1,
-            NodeId.of(0),
-            1,
-            1,
-            1,
-            1,
-            1,
-            true,
-            null,
-            null,
-            null,
-            ReplicaStatus.Counts.NONE,
-            List.of());
-
-    @TempDir
-    Path directory;
-
-    private SavedCluster cluster;
-    private CopyDispatcher copies;
-    private SavingLeader leader;
-    private @Nullable CopyReport report;
-
-    @BeforeEach
-    void begin() throws IOException {
-        cluster = new SavedCluster(directory);
-        cluster.write("CREATE TABLE t(a)");
-        leader = leader(cluster, Duration.ofDays(30));
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
-    }
-
-    private SavingLeader leader(SavedCluster of, Duration kept) {
-        copies = new CopyDispatcher(NodeId.of(0));
-        SavingLeader.Work work = new SavingLeader.Work() {
-            @Override
-            public long appliedBytes() {
-                return 0;
-            }
-
-            @Override
-            public Duration perEntry() {
-                return Duration.ofMillis(1);
-            }
-        };
-        BackupOptions options =
-                new BackupOptions(new PlaceSettings("", null, null, null), INTERVAL, kept, ClusterLimits.DEFAULT);
-        return new SavingLeader(of.place, options, of::origin, work, of.saver(), copies);
-    }
-
-    /** Advances the clock, runs the leader's once-a-second work, and makes the copy that it orders. */
-    private void pass(Duration time) throws IOException {
-        cluster.now = cluster.now.plus(time);
-        leader.saveAndCopy(cluster.now, cluster.appliedIndex(), ALONE, report);
-        CopyOrder order = copies.orderFor(NodeId.of(0));
-        if (order != null && (report == null || report.order() != order.number())) {
-            CopyName copy = cluster.copy(order.folder());
-            Proof proof = new Proof(copy.folder(), copy.index(), cluster.now.toEpochMilli());
-            cluster.place.write(proof.path(), out -> out.write(1));
-            report = CopyReport.begun(order)
-                    .stored(copy.index(), copy.clockMillis())
-                    .proven(cluster.now.toEpochMilli())
-                    .ended();
-            leader.saveAndCopy(cluster.now, cluster.appliedIndex(), ALONE, report);
-        }
-    }
-
-    private Branch branch(String id) throws IOException {
-        return Archive.read(cluster.place).branches().stream()
-                .filter(branch -> branch.id().equals(id))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private String saving() {
-        return leader.state().progress().branch().id();
-    }
+/** Tests what a leader does for the backup. */
+class SavingLeaderTests extends SavingLeaderTestSupport {
 
     @Test
     void theBranchBehindAGapGetsACopyAtOnce() throws IOException {
@@ -238,15 +142,6 @@ class SavingLeaderTests {
         }
     }
 
-    /** Restores to a target, and returns the index reached. */
-    private long restored(Target target) throws IOException {
-        Path file = directory.resolve("restored");
-        DatabaseCopies.delete(file);
-        return new Restore(cluster.place, BackupOrigin.here("", ""), RestoreProgress.NONE)
-                .run(null, target, file)
-                .index();
-    }
-
     /** A new copy is checked by a trial restore up to its index, which would otherwise lack the end of the log. */
     @Test
     void theLogUpToANewCopyIsSavedWithoutWaiting() throws IOException {
@@ -257,22 +152,6 @@ class SavingLeaderTests {
         pass(Duration.ofSeconds(1));
 
         assertThat(leader.state().progress().savedIndex()).isEqualTo(index);
-    }
-
-    @Test
-    void whatSomebodyDeletesIsNoticedAndReplaced() throws IOException {
-        pass(Duration.ZERO);
-        pass(INTERVAL);
-        Branch branch = branch(saving());
-        cluster.place.delete(branch.newestCopy().orElseThrow().path());
-
-        pass(Duration.ofDays(1));
-        assertThat(leader.state().warning()).contains("files were deleted from " + branch.id());
-        pass(INTERVAL);
-
-        assertThat(branch(saving()).newestCopy()).isPresent();
-        pass(Duration.ofMinutes(10));
-        assertThat(leader.state().warning()).isNull();
     }
 
     @Test

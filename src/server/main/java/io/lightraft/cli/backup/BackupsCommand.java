@@ -5,9 +5,12 @@ import static io.lightraft.backup.restore.Restore.time;
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
+import io.lightraft.backup.archive.BranchInfo;
 import io.lightraft.backup.archive.CopyName;
+import io.lightraft.backup.restore.BranchChoice;
 import io.lightraft.backup.restore.Inspection;
 import io.lightraft.backup.restore.RestoreTrial;
+import io.lightraft.backup.restore.Target;
 import io.lightraft.backup.store.Places;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceException;
@@ -18,6 +21,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
@@ -52,27 +60,28 @@ public final class BackupsCommand extends ArchiveCommand {
     @Override
     protected int run() throws IOException {
         try (Place place = Places.open(place(location))) {
+            if (search.isRequested() && !check) {
+                return search.run(place, branchId, clusterName(location), out, errors);
+            }
             Archive archive = Archive.read(place);
-            List<Branch> branches = branchId == null
+            List<BranchInfo> branches = new ArrayList<>();
+            for (Branch branch : branchId == null
                     ? archive.branches()
-                    : archive.find(branchId).stream().toList();
+                    : archive.find(branchId).stream().toList()) {
+                branches.add(BranchInfo.read(place, archive, branch));
+            }
             if (branches.isEmpty()) {
                 throw new IOException("there is no backup at " + place);
             }
-            if (check) {
-                return check(place, branches);
-            }
-            return search.isRequested()
-                    ? search.run(place, branchId, clusterName(location), out, errors)
-                    : list(place, branches);
+            return check ? check(place, branches) : list(branches);
         }
     }
 
-    private int list(Place place, List<Branch> branches) throws IOException {
-        for (Branch branch : branches) {
-            CopyName first = branch.copies().isEmpty() ? null : branch.copies().get(0);
-            out.println(branch.id() + (first == null ? "" : "  " + cluster(place, first)));
-            if (first == null) {
+    private int list(List<BranchInfo> branches) {
+        for (BranchInfo info : branches) {
+            Branch branch = info.branch();
+            out.println(branch.id() + "  " + writer(info, branches));
+            if (branch.copies().isEmpty()) {
                 out.println(" " + NO_COPY);
                 continue;
             }
@@ -107,22 +116,28 @@ public final class BackupsCommand extends ArchiveCommand {
         return files.size() + " " + (files.size() == 1 ? one : more);
     }
 
-    private static String cluster(Place place, CopyName copy) {
-        try {
-            return "cluster " + copy.readHead(place).origin().cluster();
-        } catch (IOException e) {
-            return "can't be read: " + e.getMessage();
+    private static String writer(BranchInfo info, List<BranchInfo> all) {
+        BackupOrigin origin = info.origin();
+        if (origin == null) {
+            return "can't be read: " + Objects.requireNonNull(info.failure()).getMessage();
         }
+        return "cluster " + origin.cluster()
+                + (info.predecessors(all).isEmpty()
+                        ? ""
+                        : ", begun without data after an earlier cluster of this name");
     }
 
-    private int check(Place place, List<Branch> branches) throws IOException {
+    private int check(Place place, List<BranchInfo> branches) throws IOException {
         Path scratch = Files.createTempDirectory("lightraft-check-");
         try {
             NativeLibrary.load(scratch);
             int good = 0;
             int others = 0;
-            for (Branch branch : branches) {
-                if (branch.copies().isEmpty()) {
+            for (BranchInfo info : branches) {
+                Branch branch = info.branch();
+                if (info.isOtherKey()) {
+                    out.println("not checked: " + branch.id() + " " + writer(info, branches));
+                } else if (branch.copies().isEmpty()) {
                     out.println(branch.id() + NO_COPY);
                 } else if (check(place, branch, scratch.resolve("restored.sqlite"))) {
                     good++;
@@ -130,10 +145,37 @@ public final class BackupsCommand extends ArchiveCommand {
                     others++;
                 }
             }
-            return good > 0 && others == 0 ? ExitCode.DONE : ExitCode.FAILED;
+            return good > 0 && isNewestRestorable(place, branches, clusterName(location)) && others == 0
+                    ? ExitCode.DONE
+                    : ExitCode.FAILED;
         } finally {
             FileSystemUtils.deleteRecursively(scratch);
         }
+    }
+
+    /** Whether the branches that couldn't be checked are old ones, so that each cluster's newest state is there. */
+    private boolean isNewestRestorable(Place place, List<BranchInfo> branches, String own) throws IOException {
+        Set<String> clusters = branches.stream()
+                .flatMap(each -> Stream.ofNullable(each.origin()))
+                .map(BackupOrigin::cluster)
+                .collect(Collectors.toCollection(TreeSet::new));
+        // A wrong key must not pass because it fits another cluster's backup at this place.
+        if (!own.isEmpty() && branches.stream().anyMatch(each -> each.mayBelongTo(own))) {
+            clusters.add(own);
+        }
+        boolean isRestorable = true;
+        for (String cluster : clusters) {
+            try {
+                BranchChoice.among(place, branches, cluster, Target.NEWEST);
+            } catch (BranchChoice.AmbiguousException e) {
+                out.println("warning: " + e.getMessage());
+            } catch (IOException e) {
+                PlaceException.throwIfTemporary(e);
+                out.println("NOT GOOD: cluster " + cluster + ": " + e.getMessage());
+                isRestorable = false;
+            }
+        }
+        return isRestorable;
     }
 
     /** Reads all files, and tries a restore. */
@@ -144,7 +186,7 @@ public final class BackupsCommand extends ArchiveCommand {
         if (faults.isEmpty()) {
             try {
                 proven = new RestoreTrial(place, BackupOrigin.here("", ""), progress(), scratch)
-                        .run(branch)
+                        .run(inspection.usable())
                         .copy();
             } catch (IOException e) {
                 PlaceException.throwIfTemporary(e);

@@ -4,6 +4,8 @@ import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.DriverConfig;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.StartupException;
+import io.lightraft.backup.archive.BackupOrigin;
+import io.lightraft.backup.archive.CopyLink;
 import io.lightraft.backup.restore.RestoredState;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.snapshot.QuorumRecovery;
@@ -14,6 +16,7 @@ import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.apply.DetachedState;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -42,8 +45,19 @@ record NodeData(ClusterConfig cluster, NodeConfig node) {
         try {
             RestoredState restored = restoring.to(file);
             AppliedPosition first = QuorumRecovery.alone(restored.index(), restored.term(), node.member());
+            UUID lineage = UUID.randomUUID();
             try (DetachedState state = DetachedState.open(file)) {
-                state.begin(first, UUID.randomUUID());
+                state.begin(first, lineage);
+            }
+            CopyLink link = new CopyLink(
+                    BackupOrigin.here(cluster.name(), lineage.toString()),
+                    restored.branch().folder().toString(),
+                    first.index(),
+                    first.term(),
+                    System.currentTimeMillis(),
+                    DetachedState.contentHash(file));
+            try (OutputStream out = Files.newOutputStream(driver.restored(node.index()))) {
+                link.writeTo(out);
             }
             install(file, first);
             return restored;

@@ -124,6 +124,45 @@ class ArchiveCommandsTests {
         assertThat(restored).doesNotExist();
     }
 
+    @Test
+    void checkPassesWithTheCurrentKeyAfterAKeyChange() throws IOException {
+        Path other = Files.createDirectory(directory.resolve("encrypted"));
+        try (SavedCluster cluster = new SavedCluster(directory.resolve("2"), "test", other)) {
+            Path oldKey = cluster.changeKey();
+            cluster.write("CREATE TABLE t(a)");
+            String old = cluster.save().id();
+            Path newKey = cluster.changeKey();
+            cluster.write("INSERT INTO t VALUES(1)");
+            String live = cluster.save().id();
+
+            Said current = run("backups", other, "--check", "--key-file", newKey);
+            assertThat(current.text()).contains("not checked: " + old, "good: " + live);
+            assertThat(current.exitCode()).isZero();
+
+            Said stale = run("backups", other, "--check", "--key-file", oldKey);
+            assertThat(stale.text()).contains("NOT GOOD", "the newest history, " + live, "different key");
+            assertThat(stale.exitCode()).isOne();
+            assertThat(run("backups", other, "--check", "--key-file", oldKey, "--branch", old)
+                            .exitCode())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void checkFailsWhileTheNewestWritesHaveNoCopy() throws IOException {
+        try (SavedCluster later = new SavedCluster(directory.resolve("2"), "test", backup)) {
+            later.now = later.now.plusSeconds(60);
+            later.lineage = "recovered";
+            later.write("CREATE TABLE t(a)");
+            later.saveLog();
+        }
+
+        Said checked = run("backups", backup, "--check");
+
+        assertThat(checked.text()).contains("NOT GOOD", "no database copy");
+        assertThat(checked.exitCode()).isOne();
+    }
+
     /** Each cluster saves to a place that another cluster uses too. */
     @Test
     void ofSeveralClustersTheRightOneIsRestored() throws Exception {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class PlaceException extends IOException {
 
     private final boolean temporary;
+    private boolean otherKey;
 
     private PlaceException(String message, boolean temporary, @Nullable Throwable cause) {
         super(message, cause);
@@ -16,6 +17,17 @@ public final class PlaceException extends IOException {
     /** A failure that stays until somebody changes something. */
     public static PlaceException permanent(String message, @Nullable Throwable cause) {
         return new PlaceException(message, false, cause);
+    }
+
+    /** A file that was written with another key, or with a key where none is set, or the reverse. */
+    public static PlaceException otherKey(String message) {
+        PlaceException failure = permanent(message, null);
+        failure.otherKey = true;
+        return failure;
+    }
+
+    public static boolean isOtherKey(IOException failure) {
+        return failure instanceof PlaceException place && place.otherKey;
     }
 
     /** A failure that may be gone at the next try, as when a store is overloaded or can't be reached. */
