@@ -122,7 +122,7 @@ class ArchitectureTests {
             .layer("text")
             .definedBy(ROOT + "sql.text")
             .layer("function")
-            .definedBy(ROOT + "sql.function")
+            .definedBy(ROOT + "sql.function..")
             .layer("connection")
             .definedBy(ROOT + "sql.connection")
             .layer("guard")

@@ -130,8 +130,8 @@ public record Rules(int version) {
         return areAtLeast(5);
     }
 
-    /** Whether writes have the functions {@code unicode_lower} and {@code unicode_upper}. */
-    public boolean haveUnicodeCase() {
+    /** Whether writes have regular expressions, UUIDs, {@code sha256}, and case functions and a collation for Unicode. */
+    public boolean haveAddedFunctions() {
         return areAtLeast(5);
     }
 

@@ -1,6 +1,7 @@
 package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.function.OverridingFunction;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -22,7 +23,12 @@ public final class Cursor implements AutoCloseable {
 
     /** Runs a statement up to its first row, or to its end if it has no columns. */
     public Cursor(PreparedStatement prepared) throws SQLException {
-        boolean hasColumns = prepared.execute();
+        boolean hasColumns;
+        try {
+            hasColumns = prepared.execute();
+        } catch (SQLException e) {
+            throw OverridingFunction.restoreInterruption(e);
+        }
         columns = hasColumns ? columns(prepared) : List.of();
         rows = hasColumns ? prepared.getResultSet() : null;
     }
@@ -34,8 +40,12 @@ public final class Cursor implements AutoCloseable {
     /** The next row, a fresh array; null at the end. */
     @Nullable
     public Object @Nullable [] next() throws SQLException {
-        if (rows == null || !rows.next()) {
-            return null;
+        try {
+            if (rows == null || !rows.next()) {
+                return null;
+            }
+        } catch (SQLException e) {
+            throw OverridingFunction.restoreInterruption(e);
         }
         @Nullable Object[] values = new @Nullable Object[columns.size()];
         for (int i = 0; i < values.length; i++) {

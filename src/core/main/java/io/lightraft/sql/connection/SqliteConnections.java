@@ -2,7 +2,7 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.SqlErrors;
-import io.lightraft.sql.function.CaseFunctions;
+import io.lightraft.sql.function.AddedFunctions;
 import io.lightraft.sql.function.NodeFunctions;
 import io.lightraft.sql.function.VectorFunctions;
 import java.nio.file.Path;
@@ -111,7 +111,7 @@ public final class SqliteConnections {
     private static SQLiteConnection withOwnFunctions(SQLiteConnection connection) throws SQLException {
         try {
             VectorFunctions.define(connection);
-            CaseFunctions.define(connection);
+            AddedFunctions.define(connection);
             return connection;
         } catch (SQLException e) {
             connection.close();

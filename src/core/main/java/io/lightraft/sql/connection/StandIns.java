@@ -1,6 +1,7 @@
 package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.function.text.UnicodeCollation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,8 +70,9 @@ public final class StandIns implements AutoCloseable {
         for (String name : SqliteConnections.jdbc(connection)
                 .queryForList(
                         "SELECT name FROM pragma_collation_list, (SELECT count(*) FROM sqlite_schema)"
-                                + " WHERE upper(name) NOT IN ('BINARY', 'NOCASE', 'RTRIM')",
-                        String.class)) {
+                                + " WHERE upper(name) NOT IN ('BINARY', 'NOCASE', 'RTRIM', ?)",
+                        String.class,
+                        UnicodeCollation.NAME)) {
             defineCollation(name);
         }
     }

@@ -3,6 +3,7 @@ package io.lightraft.sql.function;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
 /**
@@ -19,7 +20,9 @@ public final class DeterministicFunctions implements AutoCloseable {
     private final Rules rules;
     private final DateFunctions dates;
     private final BuiltInFunctions builtIn = new BuiltInFunctions();
+    private final @Nullable UuidFunctions uuids;
     private SplitMix64 random = new SplitMix64(0);
+    private long nowMillis;
 
     public DeterministicFunctions(SQLiteConnection writer, int maxBlobBytes, Rules rules) throws SQLException {
         this.maxBlobBytes = maxBlobBytes;
@@ -32,8 +35,11 @@ public final class DeterministicFunctions implements AutoCloseable {
         } else {
             PreviousSqliteFunctions.define(writer, builtIn);
         }
-        if (rules.haveUnicodeCase()) {
-            CaseFunctions.define(writer);
+        if (rules.haveAddedFunctions()) {
+            AddedFunctions.define(writer);
+            uuids = UuidFunctions.define(writer, () -> random.nextLong(), () -> nowMillis);
+        } else {
+            uuids = null;
         }
         OverridingFunction.define(writer, "random", 0, 0, arguments -> random.nextLong());
         OverridingFunction.define(writer, "randomblob", 1, 0, this::randomBlob);
@@ -48,6 +54,10 @@ public final class DeterministicFunctions implements AutoCloseable {
     /** Sets the clock and the random seed for the next statement. */
     public void use(long clockMillis, long seed, int statementNumber) {
         dates.use(clockMillis);
+        nowMillis = clockMillis;
+        if (uuids != null) {
+            uuids.reset();
+        }
         // Each statement gets its own sequence, so its numbers don't depend on whether another statement was rerun.
         long start = seed + statementNumber * SplitMix64.GAMMA;
         // Before version 4 of the rules, one statement's second number was the next statement's first.

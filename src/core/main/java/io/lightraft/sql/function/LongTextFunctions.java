@@ -1,5 +1,8 @@
 package io.lightraft.sql.function;
 
+import io.lightraft.sql.function.text.LikePattern;
+import io.lightraft.sql.function.text.TextSearch;
+import io.lightraft.sql.function.text.Utf8;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

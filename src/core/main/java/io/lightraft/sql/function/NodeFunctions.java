@@ -66,7 +66,8 @@ public final class NodeFunctions {
         replace(reader);
         TextFunctions.define(reader);
         VectorFunctions.define(reader);
-        CaseFunctions.define(reader);
+        AddedFunctions.define(reader);
+        UuidFunctions.defineOnReader(reader);
     }
 
     /**

@@ -81,6 +81,11 @@ public class OverridingFunction extends Function {
     /** The message of this thread's last fault. An error's text alone proves nothing: RAISE can produce any text. */
     private static final ThreadLocal<String> LAST_FAULT = new ThreadLocal<>();
 
+    private static final String INTERRUPTED = "a function was interrupted";
+
+    /** What interrupted a function on this thread. The driver can only report it to SQLite as an ordinary error. */
+    private static final ThreadLocal<SQLException> INTERRUPTION = new ThreadLocal<>();
+
     /** An empty blob, for which the driver gives null. */
     private static final byte[] NO_BYTES = {};
 
@@ -117,6 +122,13 @@ public class OverridingFunction extends Function {
         return SqlErrors.message(e).equals(fault);
     }
 
+    /** Returns a statement's failure as SQLITE_INTERRUPT if one of its functions was interrupted, or else unchanged. */
+    public static SQLException restoreInterruption(SQLException e) {
+        SQLException interruption = INTERRUPTION.get();
+        INTERRUPTION.remove();
+        return interruption != null && SqlErrors.message(e).equals(INTERRUPTED) ? interruption : e;
+    }
+
     @Override
     protected final void xFunc() throws SQLException {
         try {
@@ -124,7 +136,12 @@ public class OverridingFunction extends Function {
                 answer(body.answer(arguments));
             }
         } catch (SQLException e) {
-            error(SqlErrors.isDeterministic(e) ? SqlErrors.message(e) : fault(e));
+            if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
+                INTERRUPTION.set(e);
+                error(INTERRUPTED);
+            } else {
+                error(SqlErrors.isDeterministic(e) ? SqlErrors.message(e) : fault(e));
+            }
         } catch (RuntimeException e) {
             error(name + "() can't take this value"); // fails the same way on every node
         } catch (Throwable e) {

@@ -64,7 +64,8 @@ class AmplificationTests {
                 "INSERT INTO t SELECT json_patch('{}', body) FROM doc",
                 "INSERT INTO t SELECT JSONB_PATCH('{}', replace(body, 'a', 'b')) FROM doc",
                 "INSERT INTO t SELECT json_patch(trim(body, ' '), '{}') FROM doc",
-                "INSERT INTO patched VALUES(1)"
+                "INSERT INTO patched VALUES(1)",
+                "INSERT INTO t SELECT regexp_replace(body, '0*x|0', '') FROM doc"
             })
     void isTooHeavyAndLeavesTheLimitsAsTheyWere(String sql) {
         for (int attempt = 0; attempt < 2; attempt++) { // the first one may have replaced functions

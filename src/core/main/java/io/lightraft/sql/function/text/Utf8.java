@@ -1,12 +1,12 @@
-package io.lightraft.sql.function;
+package io.lightraft.sql.function.text;
 
 /** Steps through the characters of UTF-8 text the way SQLite does. */
-final class Utf8 {
+public final class Utf8 {
 
     private Utf8() {}
 
     /** Returns the code point of the character that starts at {@code at}. */
-    static int at(byte[] text, int at, int end) {
+    public static int at(byte[] text, int at, int end) {
         int first = text[at] & 0xFF;
         if (first < 0xC0) {
             return first;
@@ -19,7 +19,7 @@ final class Utf8 {
     }
 
     /** Returns the position after the character that starts at {@code at}. */
-    static int next(byte[] text, int at, int end) {
+    public static int next(byte[] text, int at, int end) {
         int next = at + 1;
         while (next < end && isContinuationByte(text[next]) && (text[at] & 0xFF) >= 0xC0) {
             next++;
@@ -28,7 +28,7 @@ final class Utf8 {
     }
 
     /** Returns the start of the character that ends at {@code end}. */
-    static int before(byte[] text, int end) {
+    public static int before(byte[] text, int end) {
         int start = end - 1;
         while (start > 0 && isContinuationByte(text[start])) {
             start--;
@@ -36,7 +36,7 @@ final class Utf8 {
         return start;
     }
 
-    static boolean isContinuationByte(byte b) {
+    public static boolean isContinuationByte(byte b) {
         return (b & 0xC0) == 0x80;
     }
 }

@@ -1,4 +1,4 @@
-package io.lightraft.sql.function;
+package io.lightraft.sql.function.text;
 
 import java.util.Arrays;
 
@@ -6,7 +6,7 @@ import java.util.Arrays;
  * Finds a text within others in linear time, with the Knuth-Morris-Pratt algorithm. SQLite starts comparing again at
  * each position, which can take minutes with a 1 MB text and a 40 KB needle.
  */
-final class TextSearch {
+public final class TextSearch {
 
     private final byte[] needle;
     private final boolean ignoresCase;
@@ -18,7 +18,7 @@ final class TextSearch {
      *
      * @param ignoresCase whether to ignore the case of ASCII letters, as LIKE does
      */
-    TextSearch(byte[] needle, boolean ignoresCase) {
+    public TextSearch(byte[] needle, boolean ignoresCase) {
         this.needle = needle;
         this.ignoresCase = ignoresCase;
         fallback = new int[needle.length + 1];
@@ -37,7 +37,7 @@ final class TextSearch {
     }
 
     /** Returns where the needle first occurs within the given bounds, or -1 if it doesn't. */
-    int find(byte[] text, int from, int end) {
+    public int find(byte[] text, int from, int end) {
         if (needle.length == 0) {
             return from;
         }

@@ -1,10 +1,8 @@
-package io.lightraft.sql.function;
+package io.lightraft.sql.function.text;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.SQLiteConnection;
 
 /**
  * {@code unicode_lower} and {@code unicode_upper}: the one-to-one case mappings of Unicode 16. The tables are pinned
@@ -13,7 +11,7 @@ import org.sqlite.SQLiteConnection;
  * <p>In a table, {@code 41-5a>61} maps the code points 41 to 5a to those from 61 on, and {@code 100~12e>101} does so
  * for every second one.
  */
-public final class CaseFunctions {
+public final class UnicodeCase {
 
     private static final String LOWER = """
             41-5a>61 c0-d6>e0 d8-de>f8 100~12e>101 130>69 132~136>133 139~147>13a 14a~176>14b 178>ff 179~17d>17a
@@ -72,12 +70,14 @@ public final class CaseFunctions {
         static final int[] TO_UPPER = parse(UPPER);
     }
 
-    private CaseFunctions() {}
+    private UnicodeCase() {}
 
-    public static void define(SQLiteConnection connection) throws SQLException {
-        int flags = OverridingFunction.DETERMINISTIC;
-        OverridingFunction.define(connection, "unicode_lower", 1, flags, in -> map(in.text(0), Distances.TO_LOWER));
-        OverridingFunction.define(connection, "unicode_upper", 1, flags, in -> map(in.text(0), Distances.TO_UPPER));
+    public static @Nullable String lower(byte @Nullable [] text) {
+        return map(text, Distances.TO_LOWER);
+    }
+
+    public static @Nullable String upper(byte @Nullable [] text) {
+        return map(text, Distances.TO_UPPER);
     }
 
     private static @Nullable String map(byte @Nullable [] text, int[] distances) {
@@ -88,10 +88,19 @@ public final class CaseFunctions {
         StringBuilder mapped = new StringBuilder(original.length());
         for (int at = 0; at < original.length(); ) {
             int c = original.codePointAt(at);
-            mapped.appendCodePoint(c < distances.length ? c + distances[c] : c);
+            mapped.appendCodePoint(map(c, distances));
             at += Character.charCount(c);
         }
         return mapped.toString();
+    }
+
+    private static int map(int c, int[] distances) {
+        return c < distances.length ? c + distances[c] : c;
+    }
+
+    /** Returns the same code point for all cases of a letter. The Turkish İ and ı are letters of their own. */
+    static int fold(int c) {
+        return c == 'İ' || c == 'ı' ? c : map(map(c, Distances.TO_UPPER), Distances.TO_LOWER);
     }
 
     /** Returns how far each code point is from its counterpart. */

@@ -1,4 +1,4 @@
-package io.lightraft.sql.function;
+package io.lightraft.sql.function.text;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A LIKE or GLOB matcher for long patterns, where SQLite's backtracking is too slow. It splits the pattern into pieces
  * at each {@code %} or {@code *}, and finds the first occurrence of each piece in turn, which is enough.
  */
-final class LikePattern {
+public final class LikePattern {
 
     /**
      * The part of a pattern that matches one character. A piece made only of letters also has {@link Piece#literal}.
@@ -56,7 +56,7 @@ final class LikePattern {
      *
      * @param escape the escape character; 0 for none
      */
-    static LikePattern like(byte[] pattern, int escape) {
+    public static LikePattern like(byte[] pattern, int escape) {
         LikePattern parsed = new LikePattern(true);
         List<Item> items = new ArrayList<>();
         int end = length(pattern);
@@ -79,7 +79,7 @@ final class LikePattern {
         return parsed;
     }
 
-    static LikePattern glob(byte[] pattern) {
+    public static LikePattern glob(byte[] pattern) {
         LikePattern parsed = new LikePattern(false);
         List<Item> items = new ArrayList<>();
         int end = length(pattern);
@@ -116,7 +116,7 @@ final class LikePattern {
         pieces.add(new Piece(items, new TextSearch(literal.toByteArray(), ignoresCase), Map.of()));
     }
 
-    boolean matches(byte[] text) {
+    public boolean matches(byte[] text) {
         int end = length(text);
         int at = end(pieces.get(0), text, 0, end);
         if (pieces.size() == 1 || at < 0) {

@@ -1,0 +1,121 @@
+package io.lightraft.sql.function;
+
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.function.text.RegexpCompiler;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteLimits;
+import org.sqlite.core.DB;
+
+/** {@code REGEXP}, {@code regexp_substr} and {@code regexp_replace}. Used by the thread that uses the connection. */
+final class RegexpFunctions {
+
+    private static final int MAX_CACHED = 16;
+
+    private interface Body {
+        @Nullable
+        Object answer(Matcher matcher, String text, OverridingFunction.Arguments arguments) throws SQLException;
+    }
+
+    private final SQLiteConnection connection;
+    private final Map<String, Pattern> cache = new HashMap<>();
+
+    private RegexpFunctions(SQLiteConnection connection) {
+        this.connection = connection;
+    }
+
+    static void define(SQLiteConnection connection) throws SQLException {
+        RegexpFunctions functions = new RegexpFunctions(connection);
+        // SQLite turns "text REGEXP pattern" into regexp(pattern, text).
+        functions.define("regexp", 2, 0, (matcher, text, in) -> matcher.find() ? 1 : 0);
+        functions.define("regexp_substr", 2, 1, (matcher, text, in) -> matcher.find() ? matcher.group() : null);
+        functions.define("regexp_replace", 3, 1, (matcher, text, in) -> functions.replace(matcher, text, text(in, 2)));
+    }
+
+    private void define(String name, int arguments, int patternIndex, Body body) throws SQLException {
+        OverridingFunction.define(connection, name, arguments, OverridingFunction.DETERMINISTIC, in -> {
+            String pattern = text(in, patternIndex);
+            String text = text(in, 1 - patternIndex);
+            if (pattern == null || text == null) {
+                return null;
+            }
+            Pattern compiled = compile(pattern);
+            try {
+                return body.answer(
+                        compiled.matcher(new MeteredText(text, compiled.programSize(), connection)), text, in);
+            } catch (MeteredText.Stopped e) {
+                throw e.reason;
+            }
+        });
+    }
+
+    private static @Nullable String text(OverridingFunction.Arguments arguments, int index) throws SQLException {
+        byte[] bytes = arguments.text(index);
+        return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    private Pattern compile(String pattern) throws SQLException {
+        if (cache.size() > MAX_CACHED) {
+            cache.clear();
+        }
+        try {
+            return cache.computeIfAbsent(pattern, RegexpCompiler::compile);
+        } catch (PatternSyntaxException e) {
+            throw failure("invalid regular expression '" + StringUtils.truncate(pattern) + "': " + e.getDescription());
+        }
+    }
+
+    private @Nullable String replace(Matcher matcher, String text, @Nullable String replacement) throws SQLException {
+        if (replacement == null) {
+            return null;
+        }
+        int maxLength = connection.getDatabase().limit(SQLiteLimits.SQLITE_LIMIT_LENGTH.getId(), -1);
+        StringBuilder result = new StringBuilder();
+        int copied = 0;
+        for (int from = 0; from <= text.length() && matcher.find(from); ) {
+            result.append(text, copied, matcher.start());
+            for (int i = 0; i < replacement.length() && result.length() <= maxLength; ) {
+                i = expand(replacement, i, matcher, result);
+            }
+            if (result.length() > maxLength) {
+                return result.toString(); // SQLite refuses it with its own error
+            }
+            copied = matcher.end();
+            // After an empty match, skip a whole character. RE2/J itself would split a surrogate pair.
+            from = matcher.start() < copied
+                    ? copied
+                    : copied == text.length() ? copied + 1 : text.offsetByCodePoints(copied, 1);
+        }
+        return result.append(text, copied, text.length()).toString();
+    }
+
+    /** Appends the character or the group at a position of the replacement, and returns the next position. */
+    private static int expand(String replacement, int at, Matcher matcher, StringBuilder result) throws SQLException {
+        char c = replacement.charAt(at);
+        char next = at + 1 < replacement.length() ? replacement.charAt(at + 1) : ' ';
+        if ((c == '$' || c == '\\') && next >= '0' && next <= '9') {
+            if (next - '0' > matcher.groupCount()) {
+                throw failure("regexp_replace(): the pattern has no group " + next + ". For the character " + c
+                        + " itself, write " + c + c);
+            }
+            String group = matcher.group(next - '0');
+            result.append(group == null ? "" : group);
+            return at + 2;
+        }
+        boolean escapes = c == '$' && next == '$' || c == '\\' && (next == '\\' || next == '$');
+        result.append(escapes ? next : c);
+        return at + (escapes ? 2 : 1);
+    }
+
+    private static SQLException failure(String message) {
+        return DB.newSQLException(SqlErrors.ERROR, message);
+    }
+}
