@@ -66,7 +66,7 @@ public final class Database implements SqlEngine {
         commands = new ClusterCommands(replicator, readers, rulesVersion, work);
         Writes writes = new Writes(commands, replicator, readers, transactions, drops, checks);
         reads = new Reads(replicator, readers, commands, work);
-        runner = new PlanRunner(reads, writes, transactions, checks, drops);
+        runner = new PlanRunner(reads, writes, transactions, checks, drops, new Statistics(this));
         descriptions = new Descriptions(this, reads);
     }
 

@@ -10,6 +10,7 @@ import io.lightraft.sql.plan.StatementPlan;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.plan.StepKind;
 import io.lightraft.sql.plan.StepPlanner;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,13 @@ import org.jspecify.annotations.Nullable;
  * Runs a {@link StatementPlan} step by step: hands each step to the class for its kind, and decides after a failure
  * whether the next step runs. Thread-safe.
  */
-record PlanRunner(Reads reads, Writes writes, SessionTransactions transactions, SchemaChecks checks, TableDrops drops) {
+record PlanRunner(
+        Reads reads,
+        Writes writes,
+        SessionTransactions transactions,
+        SchemaChecks checks,
+        TableDrops drops,
+        Statistics statistics) {
 
     private static final String NOT_RUN = "not run: a statement before it failed";
     private static final String NO_MEMORY =
@@ -89,12 +96,26 @@ record PlanRunner(Reads reads, Writes writes, SessionTransactions transactions, 
             // They were sent together, so none may be run again.
             answers.failUpTo(end, SqlErrors.OUTCOME_UNKNOWN, message);
         }
+        optimizeIfAsked(session, step, options);
         OpenTransaction open = session.transaction;
         boolean ended = open == null ? wasOpen : open.failure != null;
         boolean leavesOut = plan.endOfLine(answers.last()) > answers.last() + 1;
         return plan.isSingleStep()
                 ? answers.next() >= end
                 : !answers.hasOwnFailure() && !(answers.lastFailed() && (leavesOut || ended));
+    }
+
+    /** Within a transaction, PRAGMA optimize waits for its end, so that it doesn't take the write lock for it. */
+    private void optimizeIfAsked(Session session, Step step, ReadOptions options) throws IOException {
+        for (ParsedStatement statement : step.statements()) {
+            session.optimizePending |= statement.text().sql().equals(SqlText.OPTIMIZE);
+        }
+        if (session.optimizePending && !session.isInTransaction()) {
+            session.optimizePending = false;
+            if (whyReadOnly(session) == null) {
+                statistics.update(options);
+            }
+        }
     }
 
     Situation situation(RequestContext call) {

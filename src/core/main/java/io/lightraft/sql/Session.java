@@ -30,6 +30,9 @@ public final class Session {
     private long rowsAffected;
     private long totalAffected;
     private @Nullable Settings settings;
+    /** Whether PRAGMA optimize has yet to take effect. */
+    boolean optimizePending;
+
     private boolean foreignKeysByDefault;
     private boolean readOnly;
     private UserLimits limits = UserLimits.NONE;

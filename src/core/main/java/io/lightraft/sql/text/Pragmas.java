@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Decides what each pragma does in a cluster. Pragmas that change the meaning of statements are in {@link Setting}.
@@ -42,11 +43,10 @@ final class Pragmas {
             temp_store temp_store_directory trusted_schema""");
 
     /**
-     * Pragmas that do nothing but return a fixed answer. Nodes make their own checkpoints, and statistics must be equal
-     * on all nodes.
+     * Pragmas that do nothing but return a fixed answer. Nodes make their own checkpoints.
      */
     private static final Map<String, String> WITHOUT_EFFECT = Map.of(
-            "optimize", "SELECT NULL AS optimize WHERE 0",
+            "optimize", "SELECT NULL AS optimize WHERE false",
             "wal_checkpoint", "SELECT 0 AS busy, 0 AS log, 0 AS checkpointed");
 
     /**
@@ -119,6 +119,9 @@ final class Pragmas {
                     "PRAGMA incremental_vacuum is not supported. Free pages are reused by later writes; to shrink a"
                             + " server's file, call POST /admin/vacuum on it");
         }
+        if (name.equals("optimize") && (!sets || asksForAnalysis(argument))) {
+            return SqlText.of(SqlText.OPTIMIZE, Kind.READ);
+        }
         String answer = WITHOUT_EFFECT.get(name);
         if (answer != null) {
             return SqlText.of(answer, Kind.READ);
@@ -130,6 +133,20 @@ final class Pragmas {
             return SqlText.of("PRAGMA " + name, Kind.LOCAL_READ);
         }
         return SqlText.of(sql, Kind.NOTHING);
+    }
+
+    /** Whether the mask of PRAGMA optimize has the bit for ANALYZE, and not the one for a dry run. */
+    private static boolean asksForAnalysis(List<Token> argument) {
+        try {
+            return (Long.decode(argument.stream()
+                                    .map(Token::text)
+                                    .collect(Collectors.joining())
+                                    .replaceAll("[=()]", ""))
+                            & 3)
+                    == 2;
+        } catch (NumberFormatException e) {
+            return false; // SQLite reads it as 0
+        }
     }
 
     /** Whether the pragma gives the same answer on every node. */

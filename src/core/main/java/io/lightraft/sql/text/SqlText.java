@@ -56,6 +56,9 @@ public record SqlText(
     /** The prefix of the names that are reserved for Lightraft. */
     public static final String RESERVED_PREFIX = "_lightraft";
 
+    /** What answers {@code PRAGMA optimize}. The session's node then runs ANALYZE where it is due. */
+    public static final String OPTIMIZE = "SELECT NULL AS optimize WHERE 0";
+
     private static final String SECRETS = RESERVED_PREFIX + "_registry";
 
     private static final String PRAGMA = "pragma_";
