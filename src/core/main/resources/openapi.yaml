@@ -4,7 +4,7 @@ info:
   version: "1"
   description: >-
     SQLite, replicated with Raft. Every node accepts all of these calls. Clients of libSQL and Turso use the same port
-    (POST /v2/pipeline, /v3/pipeline and /v3/cursor); see docs/clients.md. On any path, an unknown path gets 404, and a
+    (/v1, /v2, /v3 and /dump); see docs/clients.md. On any path, an unknown path gets 404, and a
     host or origin that is not allowed gets 403. If the cluster has users, x-role is the role that a call requires; the
     default is admin.
 servers:

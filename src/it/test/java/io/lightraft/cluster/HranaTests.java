@@ -86,6 +86,39 @@ class HranaTests {
     }
 
     @Test
+    void version1RunsAStatementOrABatchAndReportsAFailureByItsStatus() throws Exception {
+        Map<String, Object> insert = HranaClient.statement("INSERT INTO " + t + " VALUES(2, ?) RETURNING id", "b");
+        JsonNode result =
+                client.post(1, "/v1/execute", Map.of("stmt", insert)).json().get("result");
+        assertThat(result.get("rows")).isEqualTo(json(List.of(List.of(value(2L)))));
+
+        HttpSql.Reply again = client.post(1, "/v1/execute", Map.of("stmt", insert));
+        assertThat(again.status()).isEqualTo(400);
+        assertThat(again.json().get("code").asString()).isEqualTo("SQLITE_CONSTRAINT");
+        assertThat(client.post(1, "/v1/execute", Map.of()).status()).isEqualTo(400);
+
+        List<Object> steps = List.of(Map.of("stmt", HranaClient.statement("SELECT 1")), Map.of("stmt", insert));
+        result = client.post(2, "/v1/batch", Map.of("batch", Map.of("steps", steps)))
+                .json()
+                .get("result");
+        assertThat(result.at("/step_results/0/rows")).hasSize(1);
+        assertThat(result.at("/step_errors/1/message").asString()).contains("UNIQUE");
+        assertThat(cluster.http(0).get("/dump").text())
+                .contains(t)
+                .contains("'b'")
+                .endsWith("COMMIT;\n");
+    }
+
+    @Test
+    void aLongRegularExpressionSearchEndsAtItsTimeout() throws Exception {
+        String quadratic = "SELECT regexp_replace(hex(zeroblob(500000)), '0*x|0', '')";
+
+        assertThat(client.post(0, "/v1/execute?timeout=100ms", Map.of("stmt", HranaClient.statement(quadratic)))
+                        .text())
+                .contains("SQLITE_INTERRUPT");
+    }
+
+    @Test
     void anInfiniteNumberIsOneForItsReaderToo() throws Exception {
         assertThat(client.run(0, "SELECT 9e999, -9e999").get("rows").toString())
                 .isEqualTo(

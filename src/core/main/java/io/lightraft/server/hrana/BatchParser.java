@@ -54,7 +54,7 @@ final class BatchParser {
         expect(JsonToken.END_OBJECT);
         expect(JsonToken.END_OBJECT);
         require(json.nextToken() == null);
-        return new HranaRequestBody(baton, List.of(), new Batch(steps), List.of());
+        return new HranaRequestBody(baton, List.of(), new Batch(steps), null, List.of());
     }
 
     private Batch.Step step() {

@@ -1,6 +1,8 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.server.hrana.request.Batch;
 import io.lightraft.sql.command.Column;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,11 +16,18 @@ final class BatchWriter implements StepSink {
     private final Map<Integer, HranaError> errors = new TreeMap<>();
     private int written;
 
-    BatchWriter(JsonGenerator json) {
+    private BatchWriter(JsonGenerator json) {
         this.json = json;
-        Json.beginResponse(json, "batch");
+
         json.writeObjectPropertyStart("result");
         json.writeArrayPropertyStart("step_results");
+    }
+
+    /** Runs a batch, and writes the property "result". */
+    static void run(ClientStream stream, Batch batch, JsonGenerator json) throws IOException {
+        BatchWriter results = new BatchWriter(json);
+        new BatchRun(stream, batch, new ResultBuffer(results)).runSteps();
+        results.finish(batch.steps().size());
     }
 
     @Override
@@ -49,7 +58,7 @@ final class BatchWriter implements StepSink {
         }
     }
 
-    void finish(int steps) {
+    private void finish(int steps) {
         writeNullsUpTo(steps);
         json.writeEndArray();
         json.writeArrayPropertyStart("step_errors");
@@ -63,6 +72,5 @@ final class BatchWriter implements StepSink {
         }
         json.writeEndArray();
         json.writeEndObject();
-        Json.endResponse(json);
     }
 }

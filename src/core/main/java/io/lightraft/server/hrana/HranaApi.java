@@ -10,6 +10,7 @@ import io.lightraft.server.access.Route;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.SqlEngine;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.web.HttpRequestHandler;
 
@@ -40,13 +41,21 @@ public final class HranaApi implements AutoCloseable {
                 new StreamHandler(PipelineReply::new, "application/json", true, streams, forwarding, bodies, clients);
         ReplyWriter.Kind lines = (body, stream, baton, json) -> new CursorReply(body, stream, baton, json, leadership);
         HttpRequestHandler cursor = new StreamHandler(lines, "text/plain", true, streams, forwarding, bodies, clients);
-        HttpRequestHandler simple =
-                new StreamHandler(SimpleReply::new, "application/json", false, streams, forwarding, bodies, clients);
+        Function<ReplyWriter.Kind, HttpRequestHandler> once =
+                kind -> new StreamHandler(kind, "application/json", false, streams, forwarding, bodies, clients);
+        HttpRequestHandler simple = once.apply(SimpleReply::new);
+        HttpRequestHandler execute =
+                once.apply((body, stream, baton, json) -> new Version1Reply(body, stream, json, false));
+        HttpRequestHandler batch =
+                once.apply((body, stream, baton, json) -> new Version1Reply(body, stream, json, true));
         String version = HranaApi.class.getPackage().getImplementationVersion();
         HttpRequestHandler spoken = text("Hrana over HTTP, in JSON");
         HttpRequestHandler welcome =
                 text("This is a node of Lightraft: SQLite, replicated. GET /openapi.yaml describes its" + " API.\n");
         routes = List.of(
+                new Route("/v1", UserRole.ANYBODY, spoken),
+                new Route("/v1/execute", UserRole.READ, execute),
+                new Route("/v1/batch", UserRole.READ, batch),
                 new Route("/v2", UserRole.ANYBODY, spoken),
                 new Route("/v3", UserRole.ANYBODY, spoken),
                 new Route("/v2/pipeline", UserRole.READ, pipeline),

@@ -60,9 +60,9 @@ final class PipelineReply implements ReplyWriter {
         if (request instanceof Execute execute) {
             new BatchRun(stream, Batch.of(execute.stmt()), new ResultBuffer(new ExecuteWriter(json))).runSteps();
         } else if (request instanceof RunBatch run) {
-            BatchWriter results = new BatchWriter(json);
-            new BatchRun(stream, run.batch(), new ResultBuffer(results)).runSteps();
-            results.finish(run.batch().steps().size());
+            Json.beginResponse(json, "batch");
+            BatchWriter.run(stream, run.batch(), json);
+            Json.endResponse(json);
         } else {
             runWithoutRows(request);
         }

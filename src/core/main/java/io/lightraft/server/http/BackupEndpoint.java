@@ -10,8 +10,8 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.GZIPOutputStream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
@@ -19,13 +19,13 @@ import org.springframework.util.StringUtils;
  * limit to some tables. {@code compress} gzips either form, and {@code vacuum} leaves out the space of deleted rows.
  * With {@code noleader} the backup may miss the latest writes, but a node that is cut off can send it, too.
  */
-record BackupEndpoint(Backups backups) implements ApiHandler.Endpoint {
+record BackupEndpoint(Backups backups, String defaultFormat) implements ApiHandler.Endpoint {
 
     private static final int BUFFER_BYTES = 64 << 10;
 
     @Override
     public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
-        boolean text = isText(query.get("fmt"));
+        boolean text = isText(Objects.requireNonNullElse(query.get("fmt"), defaultFormat));
         boolean packed = query.has("compress");
         ReadLevel level = query.has("noleader") ? ReadLevel.NONE : ReadLevel.LINEARIZABLE;
         try (Backup backup = take(new ReadOptions(level, null, query.timeout()), query.has("vacuum"))) {
@@ -57,8 +57,8 @@ record BackupEndpoint(Backups backups) implements ApiHandler.Endpoint {
      * Whether the format is SQL text. {@code binary} and {@code delete} are the same here: rqlite distinguishes them by
      * a setting of the file that anyone who opens it can change.
      */
-    private static boolean isText(@Nullable String format) {
-        if (format == null || format.equals("binary") || format.equals("delete")) {
+    private static boolean isText(String format) {
+        if (format.equals("binary") || format.equals("delete")) {
             return false;
         }
         if (!format.equals("sql")) {

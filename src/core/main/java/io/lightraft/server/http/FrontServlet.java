@@ -46,7 +46,9 @@ final class FrontServlet extends HttpServlet {
         // For the log. It is never removed, as the threads of this port serve no other node.
         MDC.put("node", node);
         addCommonHeaders(response);
-        if (!guard.admits(request, response) || request.getMethod().equals("OPTIONS")) {
+        if (!guard.admits(request, response)
+                || request.getMethod().equals("OPTIONS")
+                || !UnsupportedRequests.admits(request, response)) {
             return;
         }
         for (Route route : routes) {
@@ -57,7 +59,7 @@ final class FrontServlet extends HttpServlet {
                 return;
             }
         }
-        response.setStatus(HttpServletResponse.SC_NOT_FOUND);
+        UnsupportedRequests.notFound(request, response);
     }
 
     /** Answers a request, and logs unexpected failures, such as an exhausted heap. */

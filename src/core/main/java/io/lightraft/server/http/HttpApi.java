@@ -36,7 +36,8 @@ public final class HttpApi {
                 post("/db/execute*", UserRole.WRITE, sql::execute),
                 new Route("/db/query*", UserRole.READ, new ApiHandler(Set.of("GET", "POST"), sql::query)),
                 post("/db/request*", UserRole.WRITE, sql::request),
-                get("/db/backup*", UserRole.READ, new BackupEndpoint(backups)),
+                get("/db/backup*", UserRole.READ, new BackupEndpoint(backups, "binary")),
+                get("/dump", UserRole.READ, new BackupEndpoint(backups, "sql")), // for Turso's shell
                 post("/db/load*", UserRole.WRITE, new LoadEndpoint(loads, clients)),
                 get("/status*", UserRole.METRICS, nodes::status),
                 get("/nodes*", UserRole.METRICS, nodes::nodes),

@@ -21,6 +21,25 @@ class HttpRulesTests extends HttpApiTestBase {
         assertEmpty(http.post(path, "[]"), 404);
     }
 
+    @Test
+    void refusesAWebSocketAndNamesTheUrlThatWorks() throws IOException {
+        RawHttp.Reply reply = http.send("GET / HTTP/1.1", "Connection: Upgrade\r\nUpgrade: WebSocket\r\n", "");
+
+        assertThat(reply.status()).isEqualTo(400);
+        assertThat(reply.body()).contains("http://");
+    }
+
+    @Test
+    void refusesRequestsThatNameADatabase() throws IOException {
+        assertThat(http.post("/shop/v2/pipeline", "{}").body()).contains("only one database");
+        assertThat(http.post("/v1/namespaces/shop/create", "{}").body()).contains("only one database");
+        assertThat(http.send("GET /livez HTTP/1.1", "x-namespace: shop\r\n", "").body())
+                .contains("only one database");
+        assertThat(http.send("GET /livez HTTP/1.1", "x-namespace: default\r\n", "")
+                        .status())
+                .isEqualTo(200);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "GET, /db/execute",

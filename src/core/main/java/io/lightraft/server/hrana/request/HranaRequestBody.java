@@ -10,11 +10,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param baton the stream's baton; null for a new stream
  * @param requests the requests of a pipeline
- * @param batch the batch of a cursor
+ * @param batch the batch of a cursor, or of Hrana 1
+ * @param stmt the statement of Hrana 1
  * @param statements the statements of a transaction in libSQL's simple form
  */
 public record HranaRequestBody(
-        @Nullable String baton, List<StreamRequest> requests, Batch batch, List<SimpleStatement> statements) {
+        @Nullable String baton,
+        List<StreamRequest> requests,
+        Batch batch,
+        @Nullable Stmt stmt,
+        List<SimpleStatement> statements) {
 
     /**
      * Replaces missing parts with empty ones.
