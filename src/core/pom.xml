@@ -110,11 +110,6 @@
       <artifactId>sts</artifactId>
       <optional>true</optional>
     </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>url-connection-client</artifactId>
-      <optional>true</optional>
-    </dependency>
 
     <!-- For /admin, the actuator and lightraft.toml. The server has these; the starter doesn't bring them. -->
     <dependency>

@@ -78,10 +78,6 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
     </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>url-connection-client</artifactId>
-    </dependency>
     <!-- The console's SQL editor and plots: scripts that run as they are, without a build step. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>

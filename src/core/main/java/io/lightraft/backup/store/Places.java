@@ -3,6 +3,7 @@ package io.lightraft.backup.store;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceException;
 import io.lightraft.backup.store.api.PlaceSettings;
+import io.lightraft.backup.store.s3.S3Address;
 import io.lightraft.backup.store.s3.S3Place;
 import java.io.IOException;
 import java.net.URI;
@@ -29,8 +30,8 @@ public final class Places {
      */
     public static Place openLate(PlaceSettings settings) throws IOException {
         String to = settings.to().strip();
-        if (S3Place.isS3Url(to)) {
-            S3Place.check(settings, System.getenv());
+        if (S3Address.isS3Url(to)) {
+            S3Address.check(settings, System.getenv());
         } else {
             folder(to).close();
         }
@@ -45,8 +46,11 @@ public final class Places {
     public static Place open(PlaceSettings settings, Map<String, String> environment) throws IOException {
         BackupKey key = settings.keyFile() == null ? null : BackupKey.read(settings.keyFile());
         String to = settings.to().strip();
-        Place place = S3Place.isS3Url(to) ? S3Place.open(settings, environment) : folder(to);
-        return new EncryptedPlace(place, key);
+        if (!S3Address.isS3Url(to)) {
+            return new EncryptedPlace(folder(to), key);
+        }
+        S3Address.check(settings, environment); // before S3Place is loaded, which needs the SDK
+        return new EncryptedPlace(S3Place.open(settings, environment), key);
     }
 
     private static boolean isFile(String to) {

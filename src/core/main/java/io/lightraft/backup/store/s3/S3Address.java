@@ -2,39 +2,66 @@ package io.lightraft.backup.store.s3;
 
 import io.lightraft.backup.store.api.PlaceException;
 import io.lightraft.backup.store.api.PlaceSettings;
-import java.nio.charset.StandardCharsets;
+import java.net.URI;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bucket, or a prefix in it, and the URLs of its objects.
+ * A bucket, or a prefix in it, and the store that has it. Doesn't need the SDK.
  *
- * @param url the bucket's URL
  * @param prefix the prefix of the object keys; empty, or ending in a slash
+ * @param endpoint null for Amazon's S3
+ * @param regionFromProfile whether the region is only the default of the user's AWS profile
  */
-record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, String region) {
+public record S3Address(
+        String asWritten,
+        String bucket,
+        String prefix,
+        @Nullable URI endpoint,
+        String region,
+        boolean regionFromProfile) {
 
-    static final String SCHEME = "s3://";
-
+    private static final String SCHEME = "s3://";
     private static final String DEFAULT_REGION = "us-east-1";
 
     /** The stores that want the bucket in the host name. All others also accept it in the path. */
     private static final Pattern BUCKET_IN_HOST =
             Pattern.compile("s3\\..*\\.amazonaws\\.com(\\.cn)?|.*\\.(aliyuncs|myqcloud)\\.com");
 
-    private static final String UNRESERVED = "-._~";
+    /** Whether the user named an S3 store, and not a folder. */
+    public static boolean isS3Url(String to) {
+        return to.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
+    }
 
     /**
-     * Parses the settings.
+     * Validates the settings without contacting the store.
      *
-     * @param environment the environment variables, which supply what the settings leave out
+     * @throws PlaceException if the bucket, region or endpoint is malformed, or the SDK is missing
      */
-    static S3Address of(PlaceSettings settings, Map<String, String> environment) throws PlaceException {
+    public static void check(PlaceSettings settings, Map<String, String> environment) throws PlaceException {
+        of(settings, environment, property -> null);
+        for (String client : new String[] {"s3/S3Client", "sts/StsClient"}) {
+            if (S3Address.class.getResource("/software/amazon/awssdk/services/" + client + ".class") == null) {
+                throw PlaceException.permanent(
+                        "backups to S3 need the AWS SDK: add the dependencies software.amazon.awssdk:s3 and"
+                                + " software.amazon.awssdk:sts to the application (see docs/s3.md)",
+                        null);
+            }
+        }
+    }
+
+    /**
+     * Parses the settings. What they leave out comes from the environment variables, or else from the profile.
+     *
+     * @param profile looks up a property of the AWS profile
+     */
+    static S3Address of(
+            PlaceSettings settings, Map<String, String> environment, UnaryOperator<@Nullable String> profile)
+            throws PlaceException {
         String to = settings.to().strip();
         String[] parts = to.substring(SCHEME.length()).split("/", 2);
         String bucket = parts[0];
@@ -48,38 +75,38 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
         if (Arrays.stream(prefix.split("/")).anyMatch(part -> part.equals(".") || part.equals(".."))) {
             throw PlaceException.permanent(to + " is invalid: an S3 path can't contain the segments '.' or '..'", null);
         }
-        String region = first(settings.region(), environment, "AWS_REGION", "AWS_DEFAULT_REGION");
-        String endpoint = first(settings.endpoint(), environment, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
-        String inRegion = region == null ? DEFAULT_REGION : region;
-        HttpUrl store = endpoint == null ? amazon(inRegion) : url(endpoint);
-        boolean inHost = !bucket.contains(".") // with a dot, the certificate wouldn't match
-                && BUCKET_IN_HOST.matcher(store.host()).matches();
-        HttpUrl url = inHost
-                ? store.newBuilder().host(bucket + "." + store.host()).build()
-                : store.newBuilder().addPathSegment(bucket).build();
-        return new S3Address(to, url, bucket, prefix.isEmpty() ? "" : prefix + "/", inRegion);
-    }
-
-    private static @Nullable String first(@Nullable String setting, Map<String, String> environment, String... names) {
-        if (setting != null && !setting.isBlank()) {
-            return setting.strip();
-        }
-        return List.of(names).stream()
-                .map(name -> environment.getOrDefault(name, "").strip())
-                .filter(value -> !value.isEmpty())
-                .findFirst()
-                .orElse(null);
-    }
-
-    private static HttpUrl amazon(String region) throws PlaceException {
-        if (!region.matches("[A-Za-z0-9-]+")) {
+        String named = first(settings.region(), environment.get("AWS_REGION"), environment.get("AWS_DEFAULT_REGION"));
+        String region = first(named, profile.apply("region"));
+        String endpoint = first(
+                settings.endpoint(),
+                environment.get("AWS_ENDPOINT_URL_S3"),
+                environment.get("AWS_ENDPOINT_URL"),
+                profile.apply("s3.endpoint_url"),
+                profile.apply("endpoint_url"));
+        if (endpoint == null && region != null && !region.matches("[A-Za-z0-9-]+")) {
             throw PlaceException.permanent(
                     "'" + region + "' is not a valid region; expected a name such as eu-central-1", null);
         }
-        return HttpUrl.get("https://s3." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : ""));
+        return new S3Address(
+                to,
+                bucket,
+                prefix.isEmpty() ? "" : prefix + "/",
+                endpoint == null ? null : url(endpoint),
+                region == null ? DEFAULT_REGION : region,
+                named == null && region != null);
     }
 
-    private static HttpUrl url(String endpoint) throws PlaceException {
+    /** Returns the first value that is not blank. */
+    static @Nullable String first(@Nullable String... values) {
+        for (String value : values) {
+            if (value != null && !value.isBlank()) {
+                return value.strip();
+            }
+        }
+        return null;
+    }
+
+    static URI url(String endpoint) throws PlaceException {
         HttpUrl url = HttpUrl.parse(endpoint);
         if (url == null
                 || url.query() != null
@@ -90,48 +117,18 @@ record S3Address(String asWritten, HttpUrl url, String bucket, String prefix, St
                             + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or in ~/.aws/credentials.)",
                     null);
         }
-        return url;
+        return URI.create(url.uri().toString().replaceFirst("/+$", ""));
     }
 
-    /**
-     * Returns the URL for a request.
-     *
-     * @param key an object's key, or empty for the bucket itself
-     */
-    HttpUrl url(String key, Map<String, String> query) {
-        StringBuilder result = new StringBuilder(url.toString());
-        if (!key.isEmpty()) {
-            if (result.charAt(result.length() - 1) != '/') {
-                result.append('/');
-            }
-            result.append(encode(key).replace("%2F", "/"));
-        }
-        char separator = '?';
-        for (Map.Entry<String, String> parameter : new TreeMap<>(query).entrySet()) {
-            result.append(separator)
-                    .append(encode(parameter.getKey()))
-                    .append('=')
-                    .append(encode(parameter.getValue()));
-            separator = '&';
-        }
-        return HttpUrl.get(result.toString());
+    /** The store's host, for messages. */
+    String host() {
+        return endpoint == null
+                ? "s3." + region + ".amazonaws.com"
+                : HttpUrl.get(endpoint.toString()).host();
     }
 
-    /**
-     * Percent-encodes a text as signatures require. OkHttp would leave more characters unencoded, such as a plus, which
-     * stores read as a space.
-     */
-    private static String encode(String text) {
-        StringBuilder result = new StringBuilder();
-        for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
-            boolean plain =
-                    b >= '0' && b <= '9' || b >= 'A' && b <= 'Z' || b >= 'a' && b <= 'z' || UNRESERVED.indexOf(b) >= 0;
-            if (plain) {
-                result.append((char) b);
-            } else {
-                result.append(String.format("%%%02X", b));
-            }
-        }
-        return result.toString();
+    boolean hasBucketInPath() {
+        return bucket.contains(".") // in a host name, the certificate wouldn't match
+                || !BUCKET_IN_HOST.matcher(host()).matches();
     }
 }

@@ -1,65 +1,78 @@
 package io.lightraft.backup.store.s3;
 
+import io.lightraft.backup.store.api.PlaceException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.HashMap;
-import java.util.Map;
+import java.nio.channels.ClosedByInterruptException;
+import java.time.Duration;
 import java.util.Objects;
-import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.ResponseTransformer;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.utils.IoUtils;
 
 /** Reads an object from a store. If the connection breaks, it reconnects and resumes where it stopped. */
 final class S3Download extends InputStream {
 
-    private static final int BUFFER = 1 << 20;
+    private static final int BUFFER = 1 << 18;
     private static final int PARTIAL = 206;
     private static final long UNKNOWN = -1;
 
-    private final S3Client client;
-    private final S3Request request;
-    private byte[] buffer = {};
+    /** What one read got. The bytes before a failure are valid. */
+    private record Chunk(byte[] bytes, int length, @Nullable Exception failure) {}
+
+    private final S3Connection store;
+    private final String key;
+    private final @Nullable String etag;
+    private Chunk chunk = new Chunk(new byte[0], 0, null);
     private int position;
-    private int limit;
     private long received;
-    private long total = UNKNOWN;
-    private String version = "";
-    private @Nullable Connection connection;
+    private long total;
+    private @Nullable ResponseInputStream<GetObjectResponse> response;
 
-    private record Connection(Response response, InputStream in, Runnable cancel) {}
-
-    S3Download(S3Client client, String key) throws IOException {
-        this.client = client;
-        this.request = S3Request.of("read", "GET", key, Map.of());
-        connection = connect();
+    S3Download(S3Connection store, String key) throws IOException {
+        this.store = store;
+        this.key = key;
+        response = connect(0, null);
+        etag = response.response().eTag();
+        total = Objects.requireNonNullElse(response.response().contentLength(), UNKNOWN);
     }
 
-    private Connection connect() throws IOException {
-        boolean goesOn = received > 0;
-        Map<String, String> headers = new HashMap<>();
-        if (goesOn) {
-            headers.put("range", "bytes=" + received + "-");
-            headers.put("if-match", version);
-        }
-        return client.send(request.withHeaders(headers), (response, cancel) -> {
-            InputStream in = response.body().byteStream();
-            if (!goesOn) {
-                version = Objects.requireNonNullElse(response.header("ETag"), "*");
-                total = response.body().contentLength();
-                buffer = new byte[total == UNKNOWN ? BUFFER : (int) Math.min(total, BUFFER)];
-                if (total == UNKNOWN && response.header("Transfer-Encoding") == null) {
-                    throw new IOException("the S3 response has no valid length");
+    private ResponseInputStream<GetObjectResponse> connect(long from, @Nullable String ifMatch) throws IOException {
+        GetObjectRequest request = GetObjectRequest.builder()
+                .bucket(store.address().bucket())
+                .key(key)
+                .range(from == 0 ? null : "bytes=" + from + "-")
+                .ifMatch(ifMatch)
+                .build();
+        return store.send("read", key, s3 -> {
+            ResponseInputStream<GetObjectResponse> in =
+                    // Without the SDK's timer, which drops a response that isn't read within a minute.
+                    s3.getObject(request, ResponseTransformer.toInputStream(Duration.ZERO));
+            var http = in.response().sdkHttpResponse();
+            try {
+                if (in.response().contentLength() == null
+                        && http.firstMatchingHeader("Transfer-Encoding").isEmpty()) {
+                    throw new S3Errors.InvalidResponse("length"); // so a truncation would go unnoticed
                 }
-            } else if (response.code() != PARTIAL) {
-                in.skipNBytes(received); // this store ignores the range and sends the whole object
+                if (http.statusCode() != PARTIAL) {
+                    in.skipNBytes(from); // this store ignores the range and sends the whole object
+                }
+                return in;
+            } catch (IOException e) {
+                in.abort();
+                throw e;
             }
-            return new Connection(response, in, cancel);
         });
     }
 
     @Override
     public int read() throws IOException {
-        return fill() ? buffer[position++] & 0xFF : -1;
+        return fill() ? chunk.bytes()[position++] & 0xFF : -1;
     }
 
     @Override
@@ -71,70 +84,92 @@ final class S3Download extends InputStream {
         if (!fill()) {
             return -1;
         }
-        int bytes = Math.min(length, limit - position);
-        System.arraycopy(buffer, position, target, offset, bytes);
+        int bytes = Math.min(length, chunk.length() - position);
+        System.arraycopy(chunk.bytes(), position, target, offset, bytes);
         position += bytes;
         return bytes;
     }
 
-    /** Refills the buffer if it is empty. Returns false at the end of the object. */
+    /** Gets the next chunk if this one is used up. Returns false at the end of the object. */
     private boolean fill() throws IOException {
-        if (position < limit) {
+        if (position < chunk.length()) {
             return true;
         }
         long start = System.nanoTime();
-        for (int failures = 0; received != total; ) {
-            Connection current = connection == null ? connect() : connection;
-            connection = current;
+        for (int tries = 1; received != total; tries++) {
+            chunk = nextChunk();
             position = 0;
-            limit = 0;
-            IOException failure = client.await(() -> receive(current.in()), current.cancel());
-            received += limit;
+            received += chunk.length();
+            Exception failure = chunk.failure();
             if (failure != null) {
-                disconnect();
+                disconnect(false);
             }
-            if (limit > 0) {
+            if (chunk.length() > 0) {
                 return true;
             }
             if (failure == null) { // the end of a response that didn't state its length
                 total = received;
-            } else if (client.isLastTry(++failures, start)) {
-                throw client.unreachable(request, failure);
             } else {
-                client.pause(failures);
+                store.pauseOrThrow(new S3Errors(store.address()).explain(failure, "read", null), tries, start);
             }
         }
-        disconnect();
+        disconnect(true);
         return false;
     }
 
-    /** Reads into the buffer. Returns the failure that stopped it, or null. Bytes read before a failure are kept. */
-    private @Nullable IOException receive(InputStream in) {
+    private Chunk nextChunk() throws IOException {
+        if (response == null) {
+            response = connect(received, etag);
+        }
+        InputStream in = response;
+        boolean known = total != UNKNOWN;
+        // A new array each time: a read that was given up may still write to the last one.
+        byte[] bytes = new byte[known ? (int) Math.min(total - received, BUFFER) : BUFFER];
         try {
-            while (limit < buffer.length) {
-                int bytes = in.read(buffer, limit, buffer.length - limit);
-                if (bytes < 0) {
-                    return received + limit < total ? new EOFException("the S3 response was truncated") : null;
-                }
-                limit += bytes;
-            }
-            return null;
-        } catch (IOException e) {
-            return e;
+            return store.await(() -> receive(in, bytes, known));
+        } catch (PlaceException | ClosedByInterruptException e) {
+            disconnect(false);
+            throw e;
+        } catch (IOException timeout) {
+            return new Chunk(bytes, 0, timeout);
         }
     }
 
-    private void disconnect() {
-        if (connection != null) {
-            connection.response().close();
-            connection = null;
+    private static Chunk receive(InputStream in, byte[] bytes, boolean mustFill) {
+        int length = 0;
+        try {
+            while (length < bytes.length) {
+                int count = in.read(bytes, length, bytes.length - length);
+                if (count < 0) {
+                    return new Chunk(bytes, length, mustFill ? new EOFException("the response was truncated") : null);
+                }
+                length += count;
+            }
+            return new Chunk(bytes, length, null);
+        } catch (IOException | SdkException e) {
+            return new Chunk(bytes, length, e);
+        }
+    }
+
+    /**
+     * @param complete whether all of the response was read, so that the connection can be reused
+     */
+    private void disconnect(boolean complete) {
+        ResponseInputStream<GetObjectResponse> old = response;
+        response = null;
+        if (old != null) {
+            if (complete) {
+                IoUtils.closeQuietlyV2(old, null);
+            } else {
+                old.abort();
+            }
         }
     }
 
     @Override
     public void close() {
+        disconnect(received == total);
         received = total;
-        position = limit;
-        disconnect();
+        position = chunk.length();
     }
 }

@@ -7,99 +7,86 @@ import io.lightraft.backup.store.api.PlaceException;
 import io.lightraft.backup.store.api.PlaceSettings;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Backups in a bucket of an S3 store, or below a prefix in it. Each file is an object. */
 public final class S3Place implements Place {
 
-    /** The pause before the first retry. All pauses of a call then add up to at most 13 seconds. */
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-
     private final S3Address address;
-    private final S3Client client;
+    private final S3Connection store;
 
-    S3Place(S3Address address, S3Client client) {
-        this.address = address;
-        this.client = client;
-    }
-
-    /** Whether the user named an S3 store, and not a folder. */
-    public static boolean isS3Url(String to) {
-        return to.regionMatches(true, 0, S3Address.SCHEME, 0, S3Address.SCHEME.length());
+    S3Place(PlaceSettings settings, Map<String, String> environment, SdkHttpClient http, S3Connection.Timeouts timeouts)
+            throws PlaceException {
+        address = S3Address.of(settings, environment, AwsProfiles.read(environment)::property);
+        S3Credentials credentials = new S3Credentials(environment, settings.instanceRole(), address.region(), http);
+        store = new S3Connection(address, credentials, http, timeouts);
     }
 
     /**
-     * Validates the settings without contacting the store.
+     * Opens the place without contacting the store. Fails if no credentials are configured.
      *
-     * @throws PlaceException if the bucket, region or endpoint is malformed
-     */
-    public static void check(PlaceSettings settings, Map<String, String> environment) throws PlaceException {
-        S3Address.of(settings, environment);
-    }
-
-    /**
-     * Opens the place without contacting the store.
-     *
-     * @param environment the variables from which AWS tools take keys, endpoint and region
+     * @param environment the variables from which AWS tools take credentials, endpoint and region
      */
     public static Place open(PlaceSettings settings, Map<String, String> environment) throws IOException {
-        S3Address address = S3Address.of(settings, environment);
-        AwsKeys keys = new AwsKeys(environment);
-        keys.current(); // fail now if there are no keys
-        return new S3Place(address, new S3Client(address, keys, FIRST_PAUSE));
+        S3Connection.Timeouts timeouts = S3Connection.Timeouts.DEFAULT;
+        return new S3Place(settings, environment, new OkHttpTransport(timeouts.silence()), timeouts);
     }
 
     @Override
     public void list(String prefix, Consumer<FileInfo> reader) throws IOException {
-        Map<String, String> query =
-                new HashMap<>(Map.of("list-type", "2", "prefix", address.prefix() + prefix, "encoding-type", "url"));
+        String token = null;
         while (true) {
-            Xml page = client.send(
-                    S3Request.of("read", "GET", "", query),
-                    (response, cancel) -> Xml.parse(response.body().bytes(), "Contents"));
-            if (!page.root().equals("ListBucketResult")) {
-                throw client.notAStore();
+            ListObjectsV2Response page = page(prefix, token);
+            for (S3Object object : page.contents()) {
+                String key = Objects.requireNonNullElse(object.key(), "");
+                String name =
+                        key.substring(Math.min(key.length(), address.prefix().length()));
+                if (FileNames.isValid(name)) { // skips the empty objects that stand for folders
+                    reader.accept(new FileInfo(name, Objects.requireNonNullElse(object.size(), 0L)));
+                }
             }
-            addFiles(page, reader);
-            if (!page.value("IsTruncated").equals("true")) {
+            if (!Boolean.TRUE.equals(page.isTruncated())) {
                 return;
             }
-            String next = page.value("NextContinuationToken");
-            if (next.isEmpty() || next.equals(query.put("continuation-token", next))) {
+            String next = page.nextContinuationToken();
+            if (next == null || next.isEmpty() || next.equals(token)) {
                 throw PlaceException.permanent(
-                        address.url().host() + " returned a truncated object listing without a continuation token",
-                        null);
+                        address.host() + " returned a truncated object listing without a continuation token", null);
             }
+            token = next;
         }
     }
 
-    /** Passes a page's files to the reader. Skips other objects, such as the empty ones that stand for folders. */
-    private void addFiles(Xml page, Consumer<FileInfo> reader) {
-        boolean encoded = page.value("EncodingType").equals("url"); // some stores ignore encoding-type
-        for (Map<String, String> object : page.items()) {
-            String written = object.getOrDefault("Key", "");
-            String key = encoded ? URLDecoder.decode(written, StandardCharsets.UTF_8) : written;
-            String name = key.substring(Math.min(key.length(), address.prefix().length()));
-            if (FileNames.isValid(name)) {
-                reader.accept(new FileInfo(name, Long.parseLong(object.getOrDefault("Size", "0"))));
+    private ListObjectsV2Response page(String prefix, @Nullable String token) throws IOException {
+        return store.send("read", prefix, s3 -> {
+            ListObjectsV2Response page = s3.listObjectsV2(request -> request.bucket(address.bucket())
+                    .prefix(address.prefix() + prefix)
+                    .encodingType(EncodingType.URL)
+                    .continuationToken(token));
+            if (page.isTruncated() == null && page.name() == null) {
+                // The SDK reads an empty body, or a web page, as an empty listing.
+                throw new S3Errors.InvalidResponse("listing");
             }
-        }
+            return page;
+        });
     }
 
     @Override
     public InputStream read(String name) throws IOException {
-        return new S3Download(client, key(name));
+        return new S3Download(store, key(name));
     }
 
     @Override
     public long write(String name, Body body) throws IOException {
-        S3Upload upload = new S3Upload(client, key(name));
+        S3Upload upload = new S3Upload(store, key(name), S3Upload.partSize(body.expectedBytes()));
         try {
             long bytes = BodyStream.write(body, upload);
             upload.finish();
@@ -111,8 +98,13 @@ public final class S3Place implements Place {
 
     @Override
     public void delete(String name) throws IOException {
+        String key = key(name);
         try {
-            client.send(S3Request.of("written", "DELETE", key(name), Map.of()), S3Client::close);
+            store.send(
+                    "written",
+                    key,
+                    s3 -> s3.deleteObject(
+                            request -> request.bucket(address.bucket()).key(key)));
         } catch (NoSuchFileException e) {
             // Most stores don't even report a missing object.
         }
@@ -130,6 +122,6 @@ public final class S3Place implements Place {
 
     @Override
     public void close() {
-        client.close();
+        store.close();
     }
 }

@@ -1,45 +1,66 @@
 package io.lightraft.backup.store.s3;
 
+import io.lightraft.backup.store.api.PlaceException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import okhttp3.Response;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /**
- * Writes an object to an S3 store; it exists once {@link #finish} returns. A small object is sent in one request. A larger
- * one is sent in parts, each of which stays in memory until the store has it.
+ * Writes an object to an S3 store; it exists once {@link #finish} returns. A small object is sent in one request. A
+ * larger one is sent in parts, each of which stays in memory until the store has it. All parts but the last have the
+ * same size, as Cloudflare R2 demands. Each request has a Content-MD5, as buckets with Object Lock demand.
  */
 final class S3Upload extends OutputStream {
 
     static final int MIN_PART = 16 << 20;
+    static final int MAX_PARTS = 10_000;
 
-    /** Stores accept at most 10,000 parts. So after this many, parts grow with the upload, which allows for 5 TB. */
-    private static final int PARTS_UNTIL_GROWTH = 1500;
+    /** Leaves some parts spare, as compression and encryption can make a file slightly larger than expected. */
+    private static final int PLANNED_PARTS = 9_800;
 
     private static final int FIRST_BUFFER = 1 << 16;
-    private static final int MIB = 1 << 20;
+    private static final long MIB = 1 << 20;
+    private static final long MAX_PART = 1 << 30;
+    private static final String WRITTEN = "written";
 
-    private final S3Client client;
+    /** The name of the metadata by which an upload recognizes its object. */
+    private static final String MARK = "lightraft-upload";
+
+    private final S3Connection store;
+    private final String bucket;
     private final String key;
-    private final List<String> parts = new ArrayList<>();
-    private byte[] buffer = new byte[FIRST_BUFFER];
+    private final int partSize;
+    private final String mark = UUID.randomUUID().toString();
+    private final List<CompletedPart> parts = new ArrayList<>();
+    private final MessageDigest ofParts = md5();
+    private byte[] buffer = {};
     private int filled;
-    private long sent;
     private @Nullable String id;
 
-    S3Upload(S3Client client, String key) {
-        this.client = client;
+    S3Upload(S3Connection store, String key, int partSize) {
+        this.store = store;
+        this.bucket = store.address().bucket();
         this.key = key;
+        this.partSize = partSize;
     }
 
-    static int partSize(long sent) {
-        long grown = (sent / PARTS_UNTIL_GROWTH + MIB - 1) / MIB * MIB;
-        return (int) Math.min(Math.max(MIN_PART, grown), Integer.MAX_VALUE - MIB);
+    static int partSize(long expectedBytes) {
+        long needed = (expectedBytes / PLANNED_PARTS / MIB + 1) * MIB;
+        return (int) Math.min(Math.max(MIN_PART, needed), MAX_PART);
     }
 
     @Override
@@ -49,16 +70,15 @@ final class S3Upload extends OutputStream {
 
     @Override
     public void write(byte[] source, int offset, int length) throws IOException {
-        client.checkOpen();
-        int size = partSize(sent);
+        store.checkOpen();
         int written = 0;
         while (written < length) {
-            if (filled == size) { // more bytes follow, so the object needs several parts
+            if (filled == partSize) { // more bytes follow, so the object needs several parts
                 sendPart();
-                size = partSize(sent);
             }
             if (filled == buffer.length) {
-                buffer = Arrays.copyOf(buffer, (int) Math.min(size, 2L * buffer.length));
+                int grown = filled >= MIN_PART ? partSize : Math.max(FIRST_BUFFER, 2 * filled);
+                buffer = Arrays.copyOf(buffer, Math.min(partSize, grown));
             }
             int bytes = Math.min(length - written, buffer.length - filled);
             System.arraycopy(source, offset + written, buffer, filled, bytes);
@@ -68,68 +88,126 @@ final class S3Upload extends OutputStream {
     }
 
     private void sendPart() throws IOException {
+        if (parts.size() == MAX_PARTS) {
+            throw PlaceException.permanent(
+                    key + " is too large for " + store.address().asWritten() + ": it needs more than " + MAX_PARTS
+                            + " parts of " + partSize / MIB + " MiB. Back up to a folder instead",
+                    null);
+        }
         if (id == null) {
-            IncompleteUploads.abort(client);
-            id = client.send(request("POST", Map.of("uploads", "")), (response, cancel) -> {
-                String given = Xml.parse(response.body().bytes(), "").value("UploadId");
-                if (given.isEmpty()) {
-                    throw client.notAStore();
-                }
-                return given;
-            });
+            id = store.send(
+                    WRITTEN,
+                    key,
+                    s3 -> required(
+                            s3.createMultipartUpload(request ->
+                                            request.bucket(bucket).key(key).metadata(Map.of(MARK, mark)))
+                                    .uploadId(),
+                            "UploadId"));
         }
-        String number = Integer.toString(parts.size() + 1);
-        parts.add(client.send(
-                request("PUT", Map.of("partNumber", number, "uploadId", id)).withBody(buffer, filled), this::tag));
-        sent += filled;
+        int number = parts.size() + 1;
+        byte[] digest = digest();
+        RequestBody body = body();
+        String etag = store.send(
+                WRITTEN,
+                key,
+                s3 -> required(
+                        s3.uploadPart(
+                                        request -> request.bucket(bucket)
+                                                .key(key)
+                                                .uploadId(id)
+                                                .partNumber(number)
+                                                .contentMD5(Base64.getEncoder().encodeToString(digest)),
+                                        body)
+                                .eTag(),
+                        "ETag"));
+        parts.add(CompletedPart.builder().partNumber(number).eTag(etag).build());
+        ofParts.update(digest);
         filled = 0;
-    }
-
-    private String tag(Response response, Runnable cancel) throws IOException {
-        try (response) {
-            String tag = response.header("ETag");
-            if (tag == null) {
-                throw client.notAStore();
-            }
-            return tag;
-        }
     }
 
     void finish() throws IOException {
         if (id == null) {
-            client.send(request("PUT", Map.of()).withBody(buffer, filled), this::tag);
+            String digest = Base64.getEncoder().encodeToString(digest());
+            RequestBody body = body();
+            store.send(
+                    WRITTEN,
+                    key,
+                    s3 -> required(
+                            s3.putObject(
+                                            request -> request.bucket(bucket)
+                                                    .key(key)
+                                                    .contentMD5(digest),
+                                            body)
+                                    .eTag(),
+                            "ETag"));
             return;
         }
         sendPart();
-        StringBuilder list = new StringBuilder("<CompleteMultipartUpload>");
-        for (int i = 0; i < parts.size(); i++) {
-            list.append("<Part><PartNumber>")
-                    .append(i + 1)
-                    .append("</PartNumber><ETag>")
-                    .append(parts.get(i).replace("&", "&amp;").replace("<", "&lt;"))
-                    .append("</ETag></Part>");
-        }
-        byte[] body = list.append("</CompleteMultipartUpload>").toString().getBytes(StandardCharsets.UTF_8);
-        client.send(request("POST", Map.of("uploadId", id)).withBody(body, body.length), (response, cancel) -> {
-            Xml answer = Xml.parse(response.body().bytes(), "");
-            if (!answer.root().equals("CompleteMultipartUploadResult")) { // an error can follow status 200
-                throw new S3Exception(response, answer);
+        try {
+            store.send(WRITTEN, key, s3 -> {
+                var result = s3.completeMultipartUpload(request ->
+                        request.bucket(bucket).key(key).uploadId(id).multipartUpload(upload -> upload.parts(parts)));
+                return required(S3Address.first(result.eTag(), result.key(), result.location()), "result");
+            });
+        } catch (PlaceException | NoSuchFileException e) {
+            // If the reply was lost, the retry has found the upload gone, although the object is there.
+            if (!isStored()) {
+                throw e;
             }
-            return answer;
-        });
+        }
         id = null;
     }
 
-    /**
-     * Deletes the parts of an upload that was not finished, as they would cost money. Does nothing after {@link #finish}.
-     */
-    void abort() {
-        if (id != null) {
-            client.sendBestEffort(request("DELETE", Map.of("uploadId", id)));
+    /** Whether the object is from this upload, and not an older one. Not all stores keep metadata, or use MD5 tags. */
+    private boolean isStored() throws IOException {
+        String etag = HexFormat.of().formatHex(ofParts.digest()) + "-" + parts.size();
+        try {
+            HeadObjectResponse object = store.send(
+                    "read",
+                    key,
+                    s3 -> s3.headObject(request -> request.bucket(bucket).key(key)));
+            return mark.equals(object.metadata().get(MARK))
+                    || etag.equals(String.valueOf(object.eTag()).replace("\"", ""));
+        } catch (PlaceException | NoSuchFileException e) {
+            return false;
         }
     }
 
-    private S3Request request(String method, Map<String, String> query) {
-        return S3Request.of("written", method, key, query);
+    /** Deletes the parts of this upload if it was not finished, as they would cost money. */
+    void abort() {
+        String unfinished = id;
+        if (unfinished != null) {
+            store.sendBestEffort(s3 -> s3.abortMultipartUpload(
+                    request -> request.bucket(bucket).key(key).uploadId(unfinished)));
+        }
+    }
+
+    /** Returns the buffer's content, without copying it. */
+    private RequestBody body() {
+        byte[] bytes = buffer;
+        int length = filled;
+        return RequestBody.fromContentProvider(
+                () -> new ByteArrayInputStream(bytes, 0, length), length, "application/octet-stream");
+    }
+
+    private byte[] digest() {
+        MessageDigest digest = md5();
+        digest.update(buffer, 0, filled);
+        return digest.digest();
+    }
+
+    private static String required(@Nullable String value, String name) throws IOException {
+        if (value == null || value.isEmpty()) {
+            throw new S3Errors.InvalidResponse(name);
+        }
+        return value;
+    }
+
+    private static MessageDigest md5() {
+        try {
+            return MessageDigest.getInstance("MD5");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e); // every JDK has it
+        }
     }
 }

@@ -23,6 +23,14 @@ import java.util.concurrent.Executors;
 /** A fake S3 store that gives scripted answers, one per request. The last answer is repeated for ever. */
 final class FaultyStore implements AutoCloseable {
 
+    static final Map<String, String> KEYS =
+            Map.of("AWS_ACCESS_KEY_ID", "the-id", "AWS_SECRET_ACCESS_KEY", "the-secret");
+    static final S3Connection.Timeouts QUICK = new S3Connection.Timeouts(
+            Duration.ZERO, Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ofMinutes(1));
+    static final String EMPTY_LIST = "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>";
+    static final Answer FINE = xml(200, EMPTY_LIST);
+    static final Answer HANG_UP = exchange -> {};
+
     interface Answer {
         void give(HttpExchange exchange) throws IOException;
     }
@@ -30,9 +38,10 @@ final class FaultyStore implements AutoCloseable {
     /**
      * A request that the store received.
      *
-     * @param body the length of the body, as its bytes don't matter
+     * @param length the length of the body
+     * @param body the start of the body
      */
-    record ReceivedRequest(String request, Map<String, String> headers, int body) {}
+    record ReceivedRequest(String request, Map<String, String> headers, int length, String body) {}
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
@@ -52,10 +61,14 @@ final class FaultyStore implements AutoCloseable {
     }
 
     private void answer(HttpExchange exchange) throws IOException {
-        int body = exchange.getRequestBody().readAllBytes().length;
+        byte[] body = exchange.getRequestBody().readAllBytes();
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.get(0)));
-        received.add(new ReceivedRequest(exchange.getRequestMethod() + " " + exchange.getRequestURI(), headers, body));
+        received.add(new ReceivedRequest(
+                exchange.getRequestMethod() + " " + exchange.getRequestURI(),
+                headers,
+                body.length,
+                new String(body, 0, Math.min(body.length, 1000), UTF_8)));
         try (exchange) {
             (answers.size() > 1 ? answers.remove() : answers.element()).give(exchange);
         }
@@ -105,12 +118,15 @@ final class FaultyStore implements AutoCloseable {
 
     /** Opens a place in this store, with negligible pauses between retries. */
     S3Place open(Map<String, String> environment) throws IOException {
-        S3Address address = S3Address.of(new PlaceSettings("s3://shop/a", endpoint(), "eu-north-1", null), environment);
-        return new S3Place(address, new S3Client(address, new AwsKeys(environment), Duration.ofNanos(1)));
+        return open(new PlaceSettings("s3://shop/a", endpoint(), "eu-north-1", null), environment);
+    }
+
+    static S3Place open(PlaceSettings settings, Map<String, String> environment) throws IOException {
+        return new S3Place(settings, environment, new OkHttpTransport(QUICK.silence()), QUICK);
     }
 
     S3Place open() throws IOException {
-        return open(Map.of("AWS_ACCESS_KEY_ID", "the-id", "AWS_SECRET_ACCESS_KEY", "the-secret"));
+        return open(KEYS);
     }
 
     @Override

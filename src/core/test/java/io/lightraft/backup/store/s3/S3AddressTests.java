@@ -5,18 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.backup.store.api.PlaceException;
 import io.lightraft.backup.store.api.PlaceSettings;
+import java.io.IOException;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.SdkHttpClient;
 
 /** Tests only how addresses are built. Nothing here sends a request. */
 class S3AddressTests {
 
     @ParameterizedTest
     @CsvSource({
-        "s3://shop, , , https://shop.s3.us-east-1.amazonaws.com/log/1",
+        "s3://shop, , us-east-1, https://shop.s3.amazonaws.com/log/1",
         "s3://shop/, , eu-central-1, https://shop.s3.eu-central-1.amazonaws.com/log/1",
         "S3://shop/a, , cn-north-1, https://shop.s3.cn-north-1.amazonaws.com.cn/a/log/1",
         "s3://my.shop/a/b/, , eu-west-1, https://s3.eu-west-1.amazonaws.com/my.shop/a/b/log/1",
@@ -25,12 +31,28 @@ class S3AddressTests {
         "s3://shop/a, http://[::1]:9000/storage/v1/s3, , http://[::1]:9000/storage/v1/s3/shop/a/log/1",
         "s3://shop/a, https://oss-cn-beijing.aliyuncs.com, , https://shop.oss-cn-beijing.aliyuncs.com/a/log/1",
         "s3://shop/ü+ %41?#&, http://localhost:9000, , http://localhost:9000/shop/%C3%BC%2B%20%2541%3F%23%26/log/1",
+        "s3://shop/a, http://my_store:9000, , http://my_store:9000/shop/a/log/1",
+        "s3://Old_Shop/a, http://localhost:9000, auto, http://localhost:9000/Old_Shop/a/log/1",
         "s3://shop/a//b, http://localhost:9000, , http://localhost:9000/shop/a//b/log/1",
     })
-    void callsAnObject(String to, String endpoint, String region, String url) throws PlaceException {
-        S3Address address = S3Address.of(new PlaceSettings(to, endpoint, region, null), Map.of());
+    void callsAnObject(String to, String endpoint, String region, String url) throws IOException {
+        Set<String> urls = ConcurrentHashMap.newKeySet();
+        SdkHttpClient offline = new SdkHttpClient() {
+            @Override
+            public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+                urls.add(request.httpRequest().getUri().toString());
+                throw new IllegalStateException("not sent");
+            }
 
-        assertThat(address.url(address.prefix() + "log/1", Map.of())).hasToString(url);
+            @Override
+            public void close() {}
+        };
+        PlaceSettings settings = new PlaceSettings(to, endpoint, region, null);
+        try (S3Place place = new S3Place(settings, FaultyStore.KEYS, offline, FaultyStore.QUICK)) {
+            assertThatThrownBy(() -> place.read("log/1")).hasMessageContaining("not sent");
+        }
+
+        assertThat(urls).containsExactly(url);
     }
 
     @Test
@@ -41,19 +63,21 @@ class S3AddressTests {
                 "AWS_REGION", " ",
                 "AWS_DEFAULT_REGION", "garage");
 
-        S3Address open = S3Address.of(new PlaceSettings("s3://shop", null, "", null), environment);
-        S3Address set = S3Address.of(new PlaceSettings("s3://shop", "http://127.0.0.1:3", "auto", null), environment);
+        S3Address open =
+                S3Address.of(new PlaceSettings("s3://shop", null, "", null), environment, name -> "of-profile");
+        S3Address set = S3Address.of(
+                new PlaceSettings("s3://shop", "http://127.0.0.1:3", "auto", null), environment, name -> "of-profile");
 
-        assertThat(open.url()).hasToString("http://127.0.0.1:1/shop");
+        assertThat(open.endpoint()).hasToString("http://127.0.0.1:1");
         assertThat(open.region()).isEqualTo("garage");
-        assertThat(set.url()).hasToString("http://127.0.0.1:3/shop");
+        assertThat(set.endpoint()).hasToString("http://127.0.0.1:3");
         assertThat(set.region()).isEqualTo("auto");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"s3://", "s3:///a", "s3://a b/c", "s3://shop:80/a", "s3://shop/a/../b", "s3://shop/."})
     void tellsWhatIsNoBucketOrPrefix(String to) {
-        assertThatThrownBy(() -> S3Address.of(new PlaceSettings(to, null, null, null), Map.of()))
+        assertThatThrownBy(() -> S3Address.of(new PlaceSettings(to, null, null, null), Map.of(), name -> null))
                 .isInstanceOf(PlaceException.class);
     }
 
@@ -68,7 +92,8 @@ class S3AddressTests {
                 "https://s3.example.com?key=secret"
             })
     void tellsHowAnEndpointIsWrittenWithoutRepeatingASecret(String endpoint) {
-        assertThatThrownBy(() -> S3Address.of(new PlaceSettings("s3://shop", endpoint, null, null), Map.of()))
+        assertThatThrownBy(() ->
+                        S3Address.of(new PlaceSettings("s3://shop", endpoint, null, null), Map.of(), name -> null))
                 .isInstanceOf(PlaceException.class)
                 .hasMessageContaining("endpoint")
                 .hasMessageNotContaining("secret@")

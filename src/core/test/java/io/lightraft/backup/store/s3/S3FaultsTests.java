@@ -1,5 +1,9 @@
 package io.lightraft.backup.store.s3;
 
+import static io.lightraft.backup.store.s3.FaultyStore.EMPTY_LIST;
+import static io.lightraft.backup.store.s3.FaultyStore.FINE;
+import static io.lightraft.backup.store.s3.FaultyStore.HANG_UP;
+import static io.lightraft.backup.store.s3.FaultyStore.KEYS;
 import static io.lightraft.backup.store.s3.FaultyStore.cut;
 import static io.lightraft.backup.store.s3.FaultyStore.status;
 import static io.lightraft.backup.store.s3.FaultyStore.xml;
@@ -26,7 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -37,9 +40,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import okhttp3.Protocol;
-import okhttp3.Request;
-import okhttp3.Response;
+import java.util.concurrent.locks.LockSupport;
 import okhttp3.tls.HandshakeCertificates;
 import okhttp3.tls.HeldCertificate;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -47,12 +48,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.http.SdkHttpResponse;
 
 class S3FaultsTests {
 
-    private static final String EMPTY_LIST = "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>";
-    private static final Answer FINE = xml(200, EMPTY_LIST);
-    private static final Answer HANG_UP = exchange -> {};
     private static final int LARGE = S3Upload.MIN_PART + 1;
 
     @ParameterizedTest
@@ -127,36 +128,18 @@ class S3FaultsTests {
 
     @Test
     void nameTheRegionOfTheBucket() throws IOException {
-        String inBody = "<Error><Code>AuthorizationHeaderMalformed</Code><Region>eu-west-1</Region></Error>";
+        String inBody = "the region 'eu-north-1' is wrong; expecting 'eu-west-1'";
         Answer inHeader = exchange -> {
             exchange.getResponseHeaders().add("x-amz-bucket-region", "eu-west-1");
             exchange.sendResponseHeaders(301, -1);
         };
-        for (Answer answer : List.of(xml(400, inBody), inHeader)) {
+        for (Answer answer : List.of(status(400, "AuthorizationHeaderMalformed", inBody), inHeader)) {
             try (FaultyStore store = new FaultyStore(answer);
                     S3Place place = store.open()) {
                 assertThatThrownBy(() -> place.list(""))
                         .hasMessageContaining("the bucket 'shop' is in region eu-west-1, not in eu-north-1");
             }
         }
-    }
-
-    @Test
-    void nameAClockThatIsWrong() throws IOException {
-        S3Address address = S3Address.of(new PlaceSettings("s3://shop", "http://127.0.0.1:1", null, null), Map.of());
-        Response response = new Response.Builder()
-                .request(new Request.Builder().url(address.url()).build())
-                .protocol(Protocol.HTTP_1_1)
-                .code(403)
-                .message("Forbidden")
-                .header(
-                        "Date",
-                        RFC_1123_DATE_TIME.format(
-                                OffsetDateTime.now(ZoneOffset.UTC).minusHours(1)))
-                .build();
-
-        assertThat(S3Exception.of(response).explain(address, new AwsKeys.Key("id", "secret", null, "a file"), "read"))
-                .hasMessageContaining("clock is 60 minutes ahead of that of 127.0.0.1");
     }
 
     @Test
@@ -218,48 +201,6 @@ class S3FaultsTests {
                 S3Place place = store.open()) {
             assertThatThrownBy(() -> place.read("log/1")).isInstanceOf(NoSuchFileException.class);
             assertThatThrownBy(() -> place.read("log/1")).isInstanceOf(PlaceException.class);
-        }
-    }
-
-    @Test
-    void leaveNoPartsBehind() throws IOException {
-        String begun = "<InitiateMultipartUploadResult><UploadId>7</UploadId></InitiateMultipartUploadResult>";
-        Answer failsBehindAGoodStatus = status(200, "AccessDenied");
-        try (FaultyStore store = new FaultyStore(
-                        xml(200, "<ListMultipartUploadsResult/>"),
-                        xml(200, begun),
-                        FINE,
-                        FINE,
-                        failsBehindAGoodStatus);
-                S3Place place = store.open()) {
-            assertThatThrownBy(() -> place.write("copy", out -> out.write(new byte[LARGE])))
-                    .isInstanceOf(PlaceException.class);
-            assertThat(store.requests())
-                    .containsExactly(
-                            "GET /shop?prefix=a%2F&uploads=",
-                            "POST /shop/a/copy?uploads=",
-                            "PUT /shop/a/copy?partNumber=1&uploadId=7",
-                            "PUT /shop/a/copy?partNumber=2&uploadId=7",
-                            "POST /shop/a/copy?uploadId=7",
-                            "DELETE /shop/a/copy?uploadId=7");
-        }
-    }
-
-    @Test
-    void leaveNoPartsOfAKilledWriterForEver() throws IOException {
-        String upload = "<Upload><Key>a/copy</Key><UploadId>%s</UploadId><Initiated>%s</Initiated></Upload>";
-        String uploads = "<ListMultipartUploadsResult>"
-                + upload.formatted("old", Instant.now().minus(Duration.ofDays(8)))
-                + upload.formatted("new", Instant.now().minus(Duration.ofDays(6)))
-                + "</ListMultipartUploadsResult>";
-        try (FaultyStore store = new FaultyStore(xml(200, uploads), xml(204, ""), status(403, "AccessDenied"));
-                S3Place place = store.open()) {
-            assertThatThrownBy(() -> place.write("copy", out -> out.write(new byte[LARGE])))
-                    .isInstanceOf(PlaceException.class);
-            assertThat(store.requests())
-                    .containsExactly(
-                            "GET /shop?prefix=a%2F&uploads=",
-                            "DELETE /shop/a/copy?uploadId=old", "POST /shop/a/copy?uploads=");
         }
     }
 
@@ -356,14 +297,80 @@ class S3FaultsTests {
         }
     }
 
-    /** Stores accept at most 10,000 parts, of up to 5 GiB each. */
     @Test
-    void areNotMadeByTheSizeOfAPiece() {
-        long sent = 0;
-        for (int part = 0; part < 10_000; part++) {
-            sent += S3Upload.partSize(sent);
+    void explainsAWrongClock() throws IOException {
+        String date =
+                RFC_1123_DATE_TIME.format(OffsetDateTime.now(ZoneOffset.UTC).minusHours(1));
+        AwsServiceException refusal = AwsServiceException.builder()
+                .statusCode(403)
+                .awsErrorDetails(AwsErrorDetails.builder()
+                        .sdkHttpResponse(SdkHttpResponse.builder()
+                                .putHeader("Date", date)
+                                .build())
+                        .build())
+                .build();
+        S3Address address =
+                S3Address.of(new PlaceSettings("s3://shop", "http://127.0.0.1:1", null, null), Map.of(), name -> null);
+
+        assertThat(new S3Errors(address).explain(refusal, "read", null))
+                .hasMessageContaining("clock is 60 minutes ahead of that of 127.0.0.1");
+    }
+
+    @Test
+    void retriesAListingThatIsCutShortAnywhere() throws IOException {
+        String whole = EMPTY_LIST.replace("</L", "<Contents><Key>a/1</Key><Size>5</Size></Contents></L");
+        for (int length : new int[] {0, 10, whole.indexOf("<Contents>"), whole.length() - 1}) {
+            Answer shorterThanAnnounced = cut(whole.getBytes(UTF_8), length);
+            Answer announcedAsShort = xml(200, whole.substring(0, length));
+            try (FaultyStore store = new FaultyStore(shorterThanAnnounced, announcedAsShort, xml(200, whole));
+                    S3Place place = store.open()) {
+                assertThat(place.list("")).containsExactly(new FileInfo("1", 5));
+            }
         }
-        assertThat(sent).isGreaterThan(3L << 40);
-        assertThat(S3Upload.partSize(100L << 30)).isLessThan(100 << 20);
+    }
+
+    @Test
+    void givesUpOnAStoreThatNeitherReadsNorAnswers() throws IOException {
+        Duration moment = Duration.ofMillis(100);
+        var timeouts = new S3Connection.Timeouts(Duration.ZERO, Duration.ZERO, moment, Duration.ofMinutes(1));
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                Place place = open("http://127.0.0.1:" + silent.getLocalPort(), timeouts)) {
+            assertTimesOut(() -> place.list(""));
+            assertTimesOut(() -> place.write("copy", out -> out.write(new byte[S3Upload.MIN_PART])));
+        }
+    }
+
+    @Test
+    void givesUpOnAResponseThatNeverEnds() throws IOException {
+        Answer trickle = exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            while (!Thread.currentThread().isInterrupted()) {
+                exchange.getResponseBody().write(' ');
+                exchange.getResponseBody().flush();
+                LockSupport.parkNanos(10_000_000);
+            }
+        };
+        var timeouts =
+                new S3Connection.Timeouts(Duration.ZERO, Duration.ZERO, Duration.ofMinutes(1), Duration.ofMillis(300));
+        try (FaultyStore store = new FaultyStore(trickle);
+                Place place = open(store.endpoint(), timeouts)) {
+            assertTimesOut(() -> place.list(""));
+            assertTimesOut(() -> place.read("log/1").read());
+        }
+    }
+
+    private static Place open(String endpoint, S3Connection.Timeouts timeouts) throws IOException {
+        return new S3Place(
+                new PlaceSettings("s3://shop", endpoint, null, null),
+                KEYS,
+                new OkHttpTransport(timeouts.silence()),
+                timeouts);
+    }
+
+    private static void assertTimesOut(ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        PlaceException.class, e -> assertThat(e.isTemporary()).isTrue())
+                .hasMessageMatching(".*time(d )?out.*");
     }
 }

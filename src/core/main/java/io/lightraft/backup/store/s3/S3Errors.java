@@ -1,0 +1,163 @@
+package io.lightraft.backup.store.s3;
+
+import io.lightraft.backup.store.api.PlaceException;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.xml.stream.XMLStreamException;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.utils.DateUtils;
+
+/** Decides whether a failed request is worth retrying, and tells the user what to do about it. */
+record S3Errors(S3Address address) {
+
+    /** A response with status 200 that lacks what it must have. It was cut short, or isn't from an S3 store. */
+    static final class InvalidResponse extends IOException {
+        InvalidResponse(String missing) {
+            super("it has no " + missing);
+        }
+    }
+
+    private static final int MAX_MESSAGE_LENGTH = 300;
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
+    private static final Pattern REGION = Pattern.compile("expecting '([\\w.-]+)'");
+    private static final Set<Integer> TEMPORARY = Set.of(408, 409, 425, 429, 500, 502, 503, 504);
+    private static final Set<String> TEMPORARY_CODES =
+            Set.of("InternalError", "RequestTimeout", "ServiceUnavailable", "SlowDown");
+    private static final Set<String> EXPIRED_CODES = Set.of(
+            "ExpiredToken",
+            "ExpiredTokenException",
+            "InvalidAccessKeyId", // revoked; its replacement may already be there
+            "InvalidToken",
+            "RequestExpired",
+            "TokenRefreshRequired");
+
+    /** Returns the store's error code, or "". */
+    static String code(Exception failure) {
+        return failure instanceof AwsServiceException e && e.awsErrorDetails() != null
+                ? Objects.requireNonNullElse(e.awsErrorDetails().errorCode(), "")
+                : "";
+    }
+
+    static boolean isExpiredKey(Exception failure) {
+        return EXPIRED_CODES.contains(code(failure));
+    }
+
+    /**
+     * @param use "read" or "written"
+     * @param key the key that signed the request, if known
+     */
+    PlaceException explain(Exception failure, String use, S3Credentials.@Nullable Key key) {
+        String what = address.asWritten() + " can't be " + use + ": ";
+        String host = address.host();
+        if (failure instanceof AwsServiceException e) {
+            boolean cutShort = e.statusCode() == 200 && code(e).isEmpty();
+            return cutShort || TEMPORARY.contains(e.statusCode()) || TEMPORARY_CODES.contains(code(e))
+                    ? PlaceException.temporary(what + reason(e), e)
+                    : PlaceException.permanent(what + advice(e, key), e);
+        }
+        if (isCausedBy(failure, SSLPeerUnverifiedException.class) || isCausedBy(failure, CertificateException.class)) {
+            return PlaceException.permanent(
+                    what + "Java doesn't trust the certificate of " + host
+                            + ": add its CA to Java's trust store, or to the one set by -Djavax.net.ssl.trustStore ("
+                            + reason(failure) + ")",
+                    failure);
+        }
+        String why;
+        if (isCausedBy(failure, UnknownHostException.class)) {
+            why = "unknown host " + host + ": check the endpoint or region, and the network";
+        } else if (isCausedBy(failure, IOException.class)
+                && !isCausedBy(failure, XMLStreamException.class)
+                && !(failure instanceof InvalidResponse)) {
+            why = host + " can't be reached or closed the connection: " + reason(failure);
+        } else {
+            why = host + " did not return a valid S3 response: check the endpoint (" + reason(failure) + ")";
+        }
+        return PlaceException.temporary(what + why, failure);
+    }
+
+    private static boolean isCausedBy(@Nullable Throwable failure, Class<? extends Throwable> type) {
+        return failure != null && (type.isInstance(failure) || isCausedBy(failure.getCause(), type));
+    }
+
+    /** Describes a failure in one short line, without the SDK's wrappers. */
+    static String reason(Throwable failure) {
+        String text;
+        if (failure instanceof AwsServiceException e && e.awsErrorDetails() != null) {
+            text = "the store answered " + (e.statusCode() + " " + code(e)).strip() + ": "
+                    + Objects.requireNonNullElse(e.awsErrorDetails().errorMessage(), "no message");
+        } else if (failure.getCause() != null && !(failure instanceof IOException)) {
+            return reason(failure.getCause());
+        } else {
+            text = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        }
+        String line = text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
+        return line.substring(0, Math.min(line.length(), MAX_MESSAGE_LENGTH));
+    }
+
+    private String advice(AwsServiceException e, S3Credentials.@Nullable Key key) {
+        String host = address.host();
+        String bucket = "the bucket '" + address.bucket() + "'";
+        String code = code(e);
+        int status = e.statusCode();
+        Duration ahead = clockIsAhead(e);
+        if (status == 403 && ahead.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
+            return "this machine's clock is " + ahead.abs().toMinutes() + " minutes "
+                    + (ahead.isNegative() ? "behind" : "ahead of") + " that of " + host
+                    + ", which allows at most 15: correct the clock";
+        }
+        if (code.equals("RequestTimeTooSkewed")) {
+            return "this machine's clock differs from that of " + host + " by more than 15 minutes: correct the clock";
+        }
+        if (code.equals("NoSuchBucket")) {
+            return host + " has no bucket '" + address.bucket()
+                    + "': create it, or correct the name, endpoint or region";
+        }
+        if (status == 301 || status == 307 || status == 308 || code.equals("AuthorizationHeaderMalformed")) {
+            String region = regionOfBucket(e);
+            return region.isEmpty() || region.equals(address.region())
+                    ? bucket + " is not at " + host + " in region " + address.region()
+                            + ": correct the endpoint or region (" + reason(e) + ")"
+                    : bucket + " is in region " + region + ", not in " + address.region() + ": set the region";
+        }
+        if (code.equals("SignatureDoesNotMatch")) {
+            return "the secret for access key " + key + " is wrong";
+        }
+        if (isExpiredKey(e)) {
+            return "the access key " + key + " is unknown to " + host + " or has expired: renew it (" + reason(e) + ")";
+        }
+        if (status == 403 || status == 401) {
+            return "the access key " + key + " has no permission. It needs to list " + bucket
+                    + " and to read, write and delete its objects (" + reason(e) + ")";
+        }
+        return code.isEmpty()
+                ? host + " did not return a valid S3 response: correct the endpoint (" + reason(e) + ")"
+                : reason(e);
+    }
+
+    private static Duration clockIsAhead(AwsServiceException e) {
+        try {
+            return Duration.between(DateUtils.parseRfc1123Date(header(e, "Date")), Instant.now());
+        } catch (DateTimeParseException noDate) {
+            return Duration.ZERO;
+        }
+    }
+
+    private static String regionOfBucket(AwsServiceException e) {
+        Matcher named = REGION.matcher(reason(e));
+        return named.find() ? named.group(1) : header(e, "x-amz-bucket-region");
+    }
+
+    private static String header(AwsServiceException e, String name) {
+        return e.awsErrorDetails().sdkHttpResponse().firstMatchingHeader(name).orElse("");
+    }
+}
