@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Proposes commands and returns their results, both for sessions and for the whole database. Thread-safe. */
@@ -89,16 +90,23 @@ public final class ClusterCommands {
      * @return null on success, otherwise the failure
      */
     public StatementResult.@Nullable Failed load(Command.Load load, Duration timeout) {
+        return send(load, load.packedFile(), timeout).get(0) instanceof StatementResult.Failed failed ? failed : null;
+    }
+
+    /** Imports rows, like {@link #load}. Returns the results that {@code sql.apply.ImportRunner} describes. */
+    public List<StatementResult> importRows(Command.Import rows, Duration timeout) {
+        return send(rows, rows.packedRows(), timeout);
+    }
+
+    private List<StatementResult> send(Command head, Supplier<InputStream> file, Duration timeout) {
         checkTrusted();
-        try (InputStream command = new SequenceInputStream(
-                new ByteArrayInputStream(encode(load)), load.packedFile().get())) {
-            List<StatementResult> results = append(
+        try (InputStream command = new SequenceInputStream(new ByteArrayInputStream(encode(head)), file.get())) {
+            return append(
                     command,
                     (entry, last) -> last
                             ? replicator.propose(entry, timeout.plus(work))
                             : replicator.proposeRepeatable(entry, timeout),
                     Deadline.in(MAX_LOAD_TIME));
-            return results.get(0) instanceof StatementResult.Failed failed ? failed : null;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

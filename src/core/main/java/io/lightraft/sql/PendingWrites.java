@@ -95,7 +95,9 @@ final class PendingWrites {
             if (command instanceof Command.Assembled whole) {
                 command = assemble(whole, SqliteConnections.jdbc(reader.connection));
             }
-            if (command instanceof Command.Write || command instanceof Command.Transaction) {
+            if (command instanceof Command.Write
+                    || command instanceof Command.Transaction
+                    || command instanceof Command.Import) {
                 command.forEachStatement(statement -> changes.add(statement.sql()));
             } else if (!(command instanceof Command.Part || command instanceof Command.HashContent)) {
                 changes.addEverything();
@@ -111,7 +113,7 @@ final class PendingWrites {
         Supplier<InputStream> parts = CommandParts.read(jdbc, whole);
         try (InputStream start = parts.get()) {
             byte[] head = start.readNBytes(2);
-            boolean affordable = CommandCodec.isTransaction(head) || whole.parts() <= MAX_PARTS_OF_WRITE;
+            boolean affordable = CommandCodec.isStreamed(head) || whole.parts() <= MAX_PARTS_OF_WRITE;
             return affordable ? CommandCodec.decode(parts) : null;
         }
     }

@@ -214,6 +214,8 @@ record EntryRunner(OpenDatabase database) {
             }
         } else if (command instanceof Command.Transaction transaction) {
             return Replay.replay(database.executor(), transaction, from);
+        } else if (command instanceof Command.Import rows) {
+            return new ImportRunner(database, work, header).run(rows, from);
         } else if (command instanceof Command.HashContent) {
             List<List<@Nullable Object>> index = List.of(List.of(work.entry().index()));
             return CommandOutcome.of(

@@ -101,7 +101,7 @@ public final class LoadedDatabase {
                 DatabaseCopies.delete(file);
             }
         } catch (IOException e) {
-            throw failure(e);
+            throw failure(e, load.bytes(), file);
         }
     }
 
@@ -162,9 +162,9 @@ public final class LoadedDatabase {
     }
 
     /** Converts an I/O failure. A full disk becomes SQLITE_FULL, so that the node waits for space as for any entry. */
-    private SQLException failure(IOException cause) {
+    static SQLException failure(IOException cause, long bytes, Path file) {
         try {
-            DatabaseCopies.checkDiskSpace(load.bytes(), Disks.directoryOf(file));
+            DatabaseCopies.checkDiskSpace(bytes, Disks.directoryOf(file));
             return new SQLiteException(String.valueOf(cause.getMessage()), SQLiteErrorCode.SQLITE_IOERR);
         } catch (IOException full) {
             return new SQLiteException(String.valueOf(full.getMessage()), SQLiteErrorCode.SQLITE_FULL);

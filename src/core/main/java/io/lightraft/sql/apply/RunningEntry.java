@@ -44,7 +44,8 @@ final class RunningEntry {
         ApplyActivity last = activity;
         long index = work.entry().index();
         if (last == null || last.index() != index) {
-            long limit = work.command() instanceof Command.Write ? limitMillis : ApplyActivity.NO_LIMIT;
+            boolean untried = work.command() instanceof Command.Write || work.command() instanceof Command.Import;
+            long limit = untried ? limitMillis : ApplyActivity.NO_LIMIT;
             activity = new ApplyActivity(index, work.command() != null, limit, Obstacle.NONE);
         }
     }

@@ -99,6 +99,27 @@ public sealed interface Command {
      */
     record Load(boolean replace, long bytes, byte[] sha256, Supplier<InputStream> packedFile) implements Command {}
 
+    /**
+     * Inserts the rows of a user's file, all or none.
+     *
+     * @param bytes the length of the SQLite file that holds the rows
+     * @param packedRows supplies that file, zlib-compressed, each time from its start. Its first page comes last, as it
+     *     is known only when all rows have been written
+     */
+    record Import(Settings settings, long bytes, List<ImportStep> steps, Supplier<InputStream> packedRows)
+            implements Command {
+
+        @Override
+        public SessionValues session() {
+            return new SessionValues(null, 0, settings);
+        }
+
+        @Override
+        public void forEachStatement(Consumer<Statement> action) {
+            steps.forEach(step -> action.accept(Statement.of(step.sql())));
+        }
+    }
+
     /** Changes the limits and settings of the cluster, by their names in lightraft.toml. */
     record ChangeSettings(Map<String, Long> changes) implements Command {}
 

@@ -52,6 +52,7 @@ public final class CommandCodec {
     private static final byte LOAD = 6;
     private static final byte REGISTER = 7;
     private static final byte RAISE_RULES_WITH_ENGINES = 8;
+    private static final byte IMPORT = 20;
 
     /** The format version of the other commands that format 1 can't express. */
     private static final int FORMAT_2 = 2;
@@ -59,7 +60,7 @@ public final class CommandCodec {
     /** The format version that added {@link #LOAD} and {@link #REGISTER}. */
     private static final int FORMAT_3 = 3;
 
-    /** The format version that added {@link #RAISE_RULES_WITH_ENGINES}. */
+    /** The format version that added {@link #RAISE_RULES_WITH_ENGINES} and {@link #IMPORT}. */
     private static final int FORMAT_5 = 5;
 
     private static final int SHA256_BYTES = 32;
@@ -68,7 +69,7 @@ public final class CommandCodec {
     private CommandCodec() {}
 
     /**
-     * Encodes a command. For a {@link Command.Load}, encodes only the part before the packed file.
+     * Encodes a command. For a load or an import, encodes only the part before the packed file.
      *
      * @throws IllegalArgumentException for text that is not valid Unicode, or a value of a type that SQLite lacks
      */
@@ -111,6 +112,10 @@ public final class CommandCodec {
             out.writeBoolean(load.replace());
             out.writeLong(load.bytes());
             out.write(load.sha256());
+        } else if (command instanceof Command.Import rows) {
+            out.writeByte(FORMAT_5);
+            out.writeByte(IMPORT);
+            ImportCodec.writeHead(out, rows);
         } else if (command instanceof Command.Register register) {
             out.writeByte(FORMAT_3);
             out.writeByte(REGISTER);
@@ -234,7 +239,7 @@ public final class CommandCodec {
             }
             byte kind = version == 1 ? WRITE : in.readByte();
             Command command = read(in, kind, source);
-            boolean whole = !(command instanceof Command.Transaction || command instanceof Command.Load);
+            boolean whole = !(command instanceof Command.Transaction || kind == LOAD || kind == IMPORT);
             if (whole && in.read() >= 0) {
                 throw new IllegalArgumentException("invalid command: unexpected bytes after its end");
             }
@@ -264,6 +269,7 @@ public final class CommandCodec {
                 }
                 yield new Command.ChangeSettings(changes);
             }
+            case IMPORT -> ImportCodec.read(in, source);
             case REGISTER -> new Command.Register(ValueCodec.readText(in), (String) ValueCodec.readValue(in));
             case RAISE_RULES -> new Command.RaiseRules(ValueCodec.readCount(in));
             case RAISE_RULES_WITH_ENGINES -> new Command.RaiseRules(ValueCodec.readCount(in), ValueCodec.readText(in));
@@ -286,9 +292,9 @@ public final class CommandCodec {
         return bytes.length > offset + 1 && bytes[offset] == FORMAT_3 && bytes[offset + 1] == LOAD;
     }
 
-    /** Whether a command that begins with these bytes is a transaction. */
-    public static boolean isTransaction(byte[] start) {
-        return start.length > 1 && start[0] >= FORMAT_2 && start[1] == TRANSACTION;
+    /** Whether a command that begins with these bytes is decoded bit by bit: a transaction or an import. */
+    public static boolean isStreamed(byte[] start) {
+        return start.length > 1 && start[0] >= FORMAT_2 && (start[1] == TRANSACTION || start[1] == IMPORT);
     }
 
     private static InputStream file(Supplier<InputStream> command) {

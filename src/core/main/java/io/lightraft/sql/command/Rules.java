@@ -125,6 +125,11 @@ public record Rules(int version) {
         return areAtLeast(5);
     }
 
+    /** Whether there is {@link Command.Import}. */
+    public boolean allowImports() {
+        return areAtLeast(5);
+    }
+
     /** Whether the members' releases of SQLite are recorded, so that indexes are rebuilt when they change. */
     public boolean recordEngines() {
         return areAtLeast(5);

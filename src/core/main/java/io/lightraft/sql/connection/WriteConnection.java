@@ -4,6 +4,8 @@ import io.lightraft.sql.command.SqlErrors;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -22,6 +24,7 @@ public final class WriteConnection implements AutoCloseable {
     private final ConnectionSettings settings;
     private final PreparedStatements prepared;
     private final StatementCache cache;
+    private final List<SQLiteUpdateListener> updateListeners = new ArrayList<>();
     private ClusterLimits limits;
     private boolean worn;
 
@@ -73,11 +76,21 @@ public final class WriteConnection implements AutoCloseable {
 
     /** Tells a listener the table and rowid of each row that is inserted or updated. It must not run SQL. */
     public void onRowWritten(ObjLongConsumer<String> listener) {
-        connection.addUpdateListener((type, schema, table, rowid) -> {
+        addUpdateListener((type, schema, table, rowid) -> {
             if (type != SQLiteUpdateListener.Type.DELETE && schema.equals("main")) {
                 listener.accept(table, rowid);
             }
         });
+    }
+
+    public void addUpdateListener(SQLiteUpdateListener listener) {
+        updateListeners.add(listener);
+        connection.addUpdateListener(listener);
+    }
+
+    /** Pauses or resumes the listeners that were added here. Without any, SQLite doesn't call Java for each row. */
+    public void pauseUpdateListeners(boolean paused) {
+        updateListeners.forEach(paused ? connection::removeUpdateListener : connection::addUpdateListener);
     }
 
     public JdbcTemplate jdbc() {

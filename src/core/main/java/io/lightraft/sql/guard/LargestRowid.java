@@ -68,7 +68,7 @@ public final class LargestRowid {
     public LargestRowid(WriteConnection writer, Rules rules) {
         this.writer = writer;
         exhausted = new ExhaustedTables(writer);
-        writer.connection().addUpdateListener((type, schema, table, rowid) -> {
+        writer.addUpdateListener((type, schema, table, rowid) -> {
             if (watch != null && type != SQLiteUpdateListener.Type.DELETE) {
                 watch.written(type == SQLiteUpdateListener.Type.INSERT, schema, table, rowid);
                 if (rowid > Rowids.MAX_IN_SYSTEM_TABLES && table.startsWith("sqlite_") && rules.limitSystemRowids()) {

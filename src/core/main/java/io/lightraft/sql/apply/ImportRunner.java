@@ -1,0 +1,188 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.node.api.state.EntryHeader;
+import io.lightraft.sql.apply.CommandExecutor.CommandOutcome;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.EntryRunner.DecodedEntry;
+import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.ImportStep;
+import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.RecordedStatement.Moment;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.table.AppliedState;
+import io.lightraft.sql.table.RunningHash;
+import java.io.EOFException;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+import org.sqlite.SQLiteLimits;
+
+/**
+ * One attempt to apply a {@link Command.Import}, in a transaction of its own. The rows are unpacked into a file that is
+ * attached meanwhile, so SQLite copies them without a call to Java for each value.
+ *
+ * <p>Any failure rolls the transaction back. If a range of rows failed, the next attempt inserts that range row by
+ * row, to find the culprit. The entry's results are then its step, rowid and line, followed by the failure.
+ */
+final class ImportRunner {
+
+    private static final int ROWS_PER_STATEMENT = 5_000;
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    private static final List<Column> CULPRIT =
+            List.of(new Column("step", null), new Column("row", null), new Column("line", null));
+
+    private static final Failed DAMAGED = new Failed(SqlErrors.NOT_DONE, "the rows were damaged in transit");
+    private static final Failed FOREIGN_KEY = new Failed(SqlErrors.CONSTRAINT, "FOREIGN KEY constraint failed");
+
+    private final WriteConnection writer;
+    private final CommandExecutor executor;
+    private final DecodedEntry work;
+    private final EntryHeader header;
+    private final File file;
+
+    private int stepNumber;
+    private int ranges;
+    private long statements;
+
+    ImportRunner(OpenDatabase database, DecodedEntry work, EntryHeader header) {
+        writer = database.writer();
+        executor = database.executor();
+        this.work = work;
+        this.header = header;
+        file = new File(database.file() + ".import");
+    }
+
+    CommandOutcome run(Command.Import command, AppliedState from) throws TransactionLost, SQLException {
+        try {
+            attach(command);
+            executor.start(command.session(), from.lastInsertRowid());
+            for (ImportStep step : command.steps()) {
+                run(step);
+                stepNumber++;
+            }
+            StatementResult.Changed last = executor.counted();
+            return new CommandOutcome(List.of(last), last.lastInsertRowid(), last.rowsAffected(), true);
+        } finally {
+            file.delete(); // where an open file can't be deleted, the next import overwrites it
+        }
+    }
+
+    private void attach(Command.Import command) throws TransactionLost, SQLException {
+        try {
+            unpack(command);
+        } catch (ZipException | EOFException e) {
+            throw refuse(DAMAGED, 0, 0);
+        } catch (IOException e) {
+            throw LoadedDatabase.failure(e, command.bytes(), file.toPath());
+        }
+        writer.markForReopen(); // detaches the file, which SQLite can't do within the transaction
+        writer.connection().setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 1);
+        writer.execute("ATTACH ? AS " + ImportStep.SCHEMA, file.getAbsolutePath());
+    }
+
+    private void unpack(Command.Import command) throws IOException {
+        Inflater inflater = new Inflater();
+        try (InputStream in = new InflaterInputStream(command.packedRows().get(), inflater, BUFFER_BYTES);
+                RandomAccessFile out = new RandomAccessFile(file, "rw")) {
+            out.setLength(0);
+            out.seek(ImportStep.PAGE_BYTES);
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int count; (count = in.readNBytes(buffer, 0, buffer.length)) > 0; ) {
+                out.write(buffer, 0, count);
+            }
+            out.seek(command.bytes());
+            out.readFully(buffer, 0, ImportStep.PAGE_BYTES); // the first page comes last
+            out.setLength(command.bytes());
+            out.seek(0);
+            out.write(buffer, 0, ImportStep.PAGE_BYTES);
+        } finally {
+            inflater.end();
+        }
+    }
+
+    private void run(ImportStep step) throws TransactionLost, SQLException {
+        switch (step.kind()) {
+            case INSERT -> insert(step);
+            case INSERT_INTO_NEW -> {
+                writer.pauseUpdateListeners(true); // they would double the time, and have nothing to guard here
+                try {
+                    insert(step);
+                } finally {
+                    writer.pauseUpdateListeners(false);
+                }
+            }
+            case STATEMENT, FOREIGN_KEY_CHECK -> {
+                StatementResult result = execute(step, List.of());
+                if (result instanceof Failed failed) {
+                    throw refuse(failed, 0, 0);
+                } else if (result instanceof StatementResult.Rows found
+                        && !found.rows().isEmpty()
+                        && found.rows().get(0).get(0) instanceof Long row) {
+                    throw refuse(FOREIGN_KEY, row, line(row));
+                }
+            }
+        }
+    }
+
+    private void insert(ImportStep step) throws TransactionLost, SQLException {
+        for (long first = step.first(); first <= step.last(); first += ROWS_PER_STATEMENT, ranges++) {
+            long last = Math.min(step.last(), first + ROWS_PER_STATEMENT - 1);
+            Failed known = work.lost().get(ranges);
+            if (known != null) {
+                throw findCulprit(step, first, last, known);
+            }
+            if (execute(step, List.of(first, last)) instanceof Failed failed) {
+                work.lost().put(ranges, failed);
+                throw new TransactionLost(ranges, failed);
+            }
+        }
+    }
+
+    private TransactionLost findCulprit(ImportStep step, long first, long last, Failed ofRange) throws SQLException {
+        for (long row = first; row <= last; row++) {
+            if (execute(step, List.of(row, row)) instanceof Failed failed) {
+                return refuse(failed, row, line(row));
+            }
+        }
+        return refuse(ofRange, 0, 0);
+    }
+
+    private StatementResult execute(ImportStep step, List<@Nullable Object> range) throws SQLException {
+        Moment moment = new Moment(header.clockMillis(), RunningHash.foldValues(header.seed(), statements++));
+        try {
+            return executor.repeat(new RecordedStatement(new Statement(step.sql(), range, Map.of()), moment));
+        } catch (TransactionLost lost) {
+            if (lost.failure.code() == SqlErrors.FULL) {
+                throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
+            }
+            return lost.failure;
+        }
+    }
+
+    private long line(long row) throws SQLException {
+        return writer.number("SELECT line FROM " + ImportStep.ROWS + " WHERE rowid = ?", row);
+    }
+
+    /** Sets the entry's results, which the next attempt returns without running anything. Row 0 means no row. */
+    private TransactionLost refuse(Failed failure, long row, long line) {
+        work.refused().add(new StatementResult.Rows(CULPRIT, List.of(List.of((long) stepNumber, row, line))));
+        work.refused().add(failure);
+        return new TransactionLost(stepNumber, failure);
+    }
+}
