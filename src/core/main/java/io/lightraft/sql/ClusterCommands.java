@@ -9,7 +9,6 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.LongCommand;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.ClusterLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,7 +68,7 @@ public final class ClusterCommands {
      */
     public void changeSettings(Map<String, Long> changes, Duration timeout) {
         checkTrusted();
-        changes.forEach(ClusterLimits::check);
+        changes.forEach(readers.limits()::check);
         propose(new Command.ChangeSettings(changes), Deadline.in(timeout));
     }
 

@@ -4,6 +4,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.QuerySize;
 import io.lightraft.sql.text.QuerySize.Relation;
 import io.lightraft.sql.text.RelationSizes;
@@ -74,6 +75,9 @@ final class SchemaChecks {
     ParsedStatement checked(RequestContext call, ParsedStatement statement) throws IOException {
         String complaint = complaint(call.session(), statement);
         SqlHead head = statement.text().head();
+        if (call.session().isInTransaction() && FeedPragma.changesWatches(head)) {
+            return statement.refused(FeedPragma.IN_TRANSACTION);
+        }
         Set<String> ordinary = schema.ordinary;
         // Within a transaction, the leader checks for writes to shadow tables.
         if (complaint == null && !call.session().isInTransaction() && ShadowTables.needsCheck(head, ordinary)) {

@@ -35,6 +35,9 @@ final class BatchApplier {
     /** An entry that fills the disk is to blame for that if it has written this many times its own size. */
     private static final int MAX_AMPLIFICATION = 16;
 
+    private static final String TEMPORARY_OBJECTS =
+            "SELECT count(*) FROM sqlite_temp_schema WHERE name NOT GLOB '_lightraft*'";
+
     final RunningEntry running = new RunningEntry();
 
     private final OpenDatabase database;
@@ -137,15 +140,13 @@ final class BatchApplier {
     }
 
     private static boolean affectsLaterEntries(SqlHead head) {
-        return head.changesSchema()
-                || head.verb().equals("PRAGMA")
-                || CommandExecutor.OF_SAVEPOINTS.contains(head.verb());
+        return head.changesSchema() || head.isConfiguration() || CommandExecutor.OF_SAVEPOINTS.contains(head.verb());
     }
 
     /** Returns the schema's version, or -1 unless it shows all that the entry can change for other connections. */
     private long schemaVersion(DecodedEntry work) throws SQLException {
         List<String> verbs = work.heads().stream()
-                .filter(head -> head.changesSchema() || head.verb().equals("PRAGMA"))
+                .filter(head -> head.changesSchema() || head.isConfiguration())
                 .map(SqlHead::verb)
                 .toList();
         return !verbs.isEmpty() && DEFINITIONS.containsAll(verbs)
@@ -167,7 +168,7 @@ final class BatchApplier {
         String engines = EngineChange.recorded(database);
         if (changedCluster
                 || database.writer().needsReopen()
-                || database.writer().number("SELECT count(*) FROM sqlite_temp_schema") > 1) { // one is Lightraft's
+                || database.writer().number(TEMPORARY_OBJECTS) > 0) {
             database.reopen();
         } else if (changedSchema || database.executor().hasChangedSetting()) {
             database.readSchemaAnew();
@@ -278,7 +279,8 @@ final class BatchApplier {
         List<StatementResult> done = List.of(StatementResult.NOTHING);
         AppliedState before = database.state();
         AppliedState next = entries.after(before, work, CommandExecutor.CommandOutcome.of(done, before));
-        StatementResult.Failed refusal = new LoadedDatabase(database, load)
+        StatementResult.Failed refusal = new LoadedDatabase(
+                        database, load, EntryRunner.forFeed(work, next.logClockMillis()))
                 .replacePresent(next, work.parts() == null ? null : work.parts().command());
         if (refusal != null) {
             work.refused().add(refusal);

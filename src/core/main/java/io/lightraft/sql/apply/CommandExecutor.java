@@ -13,9 +13,11 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText;
 import java.sql.PreparedStatement;
@@ -52,6 +54,7 @@ public final class CommandExecutor implements AutoCloseable {
     private final RefusedStatements refused;
     private final TableRebuild rebuild;
     private final Rules rules;
+    private final ChangeRecorder feed;
     private boolean changedSchema;
     private boolean ranSetting;
     /** Whether the command has switched foreign keys off, which SQLite itself ignores within a transaction. */
@@ -59,13 +62,24 @@ public final class CommandExecutor implements AutoCloseable {
     /** The statements known to roll back the whole transaction, as passed to {@link #execute}. */
     private Map<Integer, StatementResult.Failed> lost = Map.of();
 
+    /** Creates an executor whose writes are always rolled back. */
     public CommandExecutor(WriteConnection writer) throws SQLException {
+        this(writer, false);
+    }
+
+    /** @param applies whether its writes are committed, so that the change feed must record them */
+    CommandExecutor(WriteConnection writer, boolean applies) throws SQLException {
         this.writer = writer;
         counts = new SessionCounts(writer);
         rules = new Rules(InternalTables.version(writer.jdbc()));
         runner = new StatementRunner(writer, counts, rules);
         refused = RefusedStatements.read(writer);
         rebuild = new TableRebuild(writer, counts);
+        feed = new ChangeRecorder(writer, rules, runner.budget, applies);
+    }
+
+    ChangeRecorder feed() {
+        return feed;
     }
 
     /**
@@ -145,12 +159,21 @@ public final class CommandExecutor implements AutoCloseable {
         for (int i = 0; i < command.statements().size(); i++) {
             Statement statement = command.statements().get(i);
             SqlHead head = heads.get(i);
-            StatementResult result =
-                    atomic ? attempt(statement, head, moment, i) : runInOwnSavepoint(statement, head, moment, i);
+            if (!atomic && i > 0 && feed.hasPending()) { // each statement is a transaction of its own
+                counts.keepChanges();
+                feed.endTransaction();
+                counts.forgetOwn();
+            }
+            StatementResult result = !atomic
+                    ? runInOwnSavepoint(statement, head, moment, i)
+                    : feed.handles(head) && FeedPragma.changesWatches(head)
+                            ? new StatementResult.Failed(SqlErrors.REFUSED, FeedPragma.IN_TRANSACTION)
+                            : attempt(statement, head, moment, i);
             results.add(result);
             if (result instanceof StatementResult.Failed failed) {
                 if (atomic) {
                     undo(i, failed, startRowid);
+                    feed.discardTransaction();
                 }
                 if (command.mode() != Mode.EACH || SqlErrors.isOfLightraft(failed.code())) {
                     break;
@@ -283,7 +306,7 @@ public final class CommandExecutor implements AutoCloseable {
 
     private StatementResult attempt(Statement statement, SqlHead head, Moment moment, int number)
             throws TransactionLost, SQLException {
-        boolean isPragma = head.verb().equals("PRAGMA");
+        boolean isPragma = head.verb().equals("PRAGMA") && !feed.handles(head);
         boolean isSetting = isPragma && SqlText.parse(statement.sql()).setting() != null;
         ranSetting |= isSetting;
         changedSchema |= head.changesSchema() || isPragma && !isSetting;
@@ -304,7 +327,7 @@ public final class CommandExecutor implements AutoCloseable {
             lost.remove(number); // it will succeed once there is space
             throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
         }
-        StatementResult result = known != null ? known : runOne(statement, head, moment, number);
+        StatementResult result = known != null ? known : runWithFeed(statement, head, moment, number);
         if (result instanceof StatementResult.Failed failed
                 && (failed == StatementRunner.TOO_HEAVY
                         || failed == StatementRunner.LONG_TEXTS
@@ -312,6 +335,18 @@ public final class CommandExecutor implements AutoCloseable {
             throw new TransactionLost(number, failed);
         }
         return result;
+    }
+
+    private StatementResult runWithFeed(Statement statement, SqlHead head, Moment moment, int number)
+            throws SQLException {
+        feed.beforeStatement(statement.sql(), head);
+        if (!feed.handles(head)) {
+            return feed.afterStatement(head, runOne(statement, head, moment, number));
+        }
+        StatementResult failure = feed.run(statement.sql(), head, moment.clockMillis());
+        counts.forgetOwn();
+        changedSchema |= feed.hasChangedTriggers();
+        return failure != null ? failure : counted();
     }
 
     /**
@@ -369,6 +404,7 @@ public final class CommandExecutor implements AutoCloseable {
     /** Releases this executor's resources, but leaves the writer open. */
     @Override
     public void close() throws SQLException {
+        feed.close();
         runner.close();
     }
 }

@@ -16,6 +16,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.IdempotencyStore;
@@ -28,6 +29,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -172,6 +174,7 @@ record EntryRunner(OpenDatabase database) {
         IdempotencyKey key = command.key();
         long clockMillis = database.keys().advance(from.logClockMillis(), header.clockMillis());
         CommandParts.passTime(database.writer(), from.logClockMillis(), clockMillis);
+        database.executor().feed().beginEntry(forFeed(work, clockMillis));
         List<StatementResult> first = key == null ? null : database.keys().find(key, clockMillis);
         if (first != null) {
             return CommandOutcome.of(forEach(command, first), from);
@@ -179,11 +182,19 @@ record EntryRunner(OpenDatabase database) {
         CommandOutcome outcome = work.refused().isEmpty()
                 ? runCommand(work, command, header, from, clockMillis)
                 : new CommandOutcome(work.refused(), from.lastInsertRowid(), 0, false);
+        if (outcome.ran()) {
+            database.executor().feed().endEntry();
+        }
         if (key != null && !outcome.is(StatementRunner.TOO_HEAVY) && !outcome.is(Replay.CONFLICT)) {
             boolean atomic = !(command instanceof Command.Write write) || write.mode() == Command.Mode.ATOMIC;
             database.keys().remember(key, outcome.results(), atomic, clockMillis);
         }
         return outcome;
+    }
+
+    static ChangeRecorder.Entry forFeed(DecodedEntry work, long logClockMillis) {
+        EntryHeader header = Objects.requireNonNull(work.entry().header());
+        return new ChangeRecorder.Entry(work.entry().index(), header.seed(), header.clockMillis(), logClockMillis);
     }
 
     /** Returns the remembered results of a command. If they were too long to keep, says so once for each statement. */
@@ -256,6 +267,7 @@ record EntryRunner(OpenDatabase database) {
                 work.command() instanceof Command.Transaction && new Rules(database.rulesVersion()).allowGroupCommit()
                         ? after.ran()
                         : !after.results().isEmpty();
+        long hash = database.executor().feed().foldInto(before.runningHash(), entry.index());
         return new AppliedState(
                 entry.index(),
                 entry.term(),
@@ -268,6 +280,6 @@ record EntryRunner(OpenDatabase database) {
                 ran ? entry.index() : before.lastSqlIndex(),
                 outcome == null && !database.skips(entry.index())
                         ? before.runningHash()
-                        : RunningHash.fold(before.runningHash(), entry.index(), after.results()));
+                        : RunningHash.fold(hash, entry.index(), after.results()));
     }
 }

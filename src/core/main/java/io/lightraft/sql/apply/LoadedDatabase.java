@@ -7,6 +7,7 @@ import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;
@@ -65,9 +66,11 @@ public final class LoadedDatabase {
 
     private final OpenDatabase database;
     private final Command.Load load;
+    private final ChangeRecorder.Entry entry;
     private final Path file;
 
-    LoadedDatabase(OpenDatabase database, Command.Load load) {
+    LoadedDatabase(OpenDatabase database, Command.Load load, ChangeRecorder.Entry entry) {
+        this.entry = entry;
         this.database = database;
         this.load = load;
         file = Path.of(database.file() + ".load");
@@ -148,6 +151,9 @@ public final class LoadedDatabase {
                 // Or a resent write would be answered as done, without its rows. The other keys only live within one
                 // call.
                 writer.execute("DELETE FROM main._lightraft_keys");
+            }
+            if (new Rules(database.rulesVersion()).haveChangeFeed()) {
+                ChangeRecorder.appendResets(writer, entry);
             }
             InternalTables.write(writer, state);
             writer.commit();

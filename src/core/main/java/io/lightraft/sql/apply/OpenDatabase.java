@@ -85,7 +85,7 @@ final class OpenDatabase {
         InternalTables.prepare(writer, writer.limits());
         limits = InternalTables.readLimits(writer.jdbc());
         writer.use(limits);
-        executor = new CommandExecutor(writer);
+        executor = new CommandExecutor(writer, true);
         writer.onRowWritten((table, rowid) -> onRowWritten.accept(table, rowid));
         keys = new IdempotencyStore(writer);
         state = InternalTables.readState(writer.jdbc());

@@ -12,9 +12,10 @@ import org.sqlite.core.DB;
  */
 final class SessionCounts {
 
-    private static final String ASKED_IN_SCHEMA =
-            "SELECT EXISTS(SELECT 1 FROM main.sqlite_schema WHERE instr(lower(sql),"
-                    + " 'changes') UNION ALL SELECT 1 FROM temp.sqlite_schema WHERE instr(lower(sql), 'changes'))";
+    private static final String ASKED_IN_SCHEMA = """
+            SELECT EXISTS(SELECT 1 FROM (SELECT name, sql FROM main.sqlite_schema
+              UNION ALL SELECT name, sql FROM temp.sqlite_schema)
+            WHERE instr(lower(sql), 'changes') AND name NOT GLOB '_lightraft_*')""";
 
     /**
      * Stands in for any larger count, because setting SQLite's count means changing that many rows. A trigger is

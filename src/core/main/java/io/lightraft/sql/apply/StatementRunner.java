@@ -55,7 +55,7 @@ final class StatementRunner implements AutoCloseable {
     private final WriteConnection writer;
     private final ClusterLimits limits;
     private final SessionCounts counts;
-    private final StepBudget budget = new StepBudget();
+    final StepBudget budget = new StepBudget();
     private final DeterministicFunctions functions;
     private final NodeFunctions ofNode;
     private final LongTexts texts;

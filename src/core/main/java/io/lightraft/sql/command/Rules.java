@@ -140,6 +140,11 @@ public record Rules(int version) {
         return areAtLeast(5);
     }
 
+    /** Whether tables can be watched, and their changes are recorded. */
+    public boolean haveChangeFeed() {
+        return areAtLeast(5);
+    }
+
     /** Whether very large rowids are refused in SQLite's own tables, to which it adds rows that nobody can watch. */
     public boolean limitSystemRowids() {
         return areAtLeast(5);

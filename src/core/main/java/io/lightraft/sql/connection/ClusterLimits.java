@@ -3,6 +3,7 @@ package io.lightraft.sql.connection;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.text.FeedPragma;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -17,6 +18,9 @@ import java.util.Map;
  * @param maxValueBytes the maximum length of one text or blob, and of one row
  * @param keyLifetimeMillis how long an idempotency key is remembered, by the clock of the log
  * @param foreignKeys whether sessions enforce foreign keys by default
+ * @param changeKeepMillis how long the change feed keeps a change, by the clock of the log
+ * @param changeBytes the maximum size of the change feed. Like {@code changeKeepMillis}, it is 0 before version 5 of the
+ *     rules, and in a seed: every feed begins with the defaults, also in a cluster that is upgraded
  */
 public record ClusterLimits(
         long steps,
@@ -24,7 +28,12 @@ public record ClusterLimits(
         int maxStatementBytes,
         int maxValueBytes,
         long keyLifetimeMillis,
-        boolean foreignKeys) {
+        boolean foreignKeys,
+        long changeKeepMillis,
+        long changeBytes) {
+
+    public static final long DEFAULT_CHANGE_KEEP_MILLIS = 60 * 60 * 1000L;
+    public static final long DEFAULT_CHANGE_BYTES = 1L << 30;
 
     public static final ClusterLimits DEFAULT =
             new ClusterLimits(5_000_000L, 32 << 20, 32 << 20, 32 << 20, 24 * 60 * 60 * 1000L, false);
@@ -38,7 +47,41 @@ public record ClusterLimits(
             "statementBytes", new long[] {1024, MAX_BYTES},
             "valueBytes", new long[] {1024, MAX_BYTES},
             "keyLifetimeMs", new long[] {1_000, Integer.MAX_VALUE},
-            "foreignKeys", new long[] {0, 1});
+            "foreignKeys", new long[] {0, 1},
+            "changeKeepMs", new long[] {1, 1L << 40},
+            "changeBytes", new long[] {1024, 1L << 40});
+
+    /** Creates a seed for a new database. */
+    public ClusterLimits(
+            long steps,
+            int maxReturnedBytes,
+            int maxStatementBytes,
+            int maxValueBytes,
+            long keyLifetimeMillis,
+            boolean foreignKeys) {
+        this(steps, maxReturnedBytes, maxStatementBytes, maxValueBytes, keyLifetimeMillis, foreignKeys, 0, 0);
+    }
+
+    public boolean hasChangeFeed() {
+        return changeBytes > 0;
+    }
+
+    /** Returns the part that lightraft.toml seeds. */
+    public ClusterLimits seed() {
+        return withChangeFeed(0, 0);
+    }
+
+    public ClusterLimits withChangeFeed(long keepMillis, long bytes) {
+        return new ClusterLimits(
+                steps,
+                maxReturnedBytes,
+                maxStatementBytes,
+                maxValueBytes,
+                keyLifetimeMillis,
+                foreignKeys,
+                keepMillis,
+                bytes);
+    }
 
     /** All values, by their names in lightraft.toml. In a fixed order, as the running hash begins with them. */
     public Map<String, Long> settingsByName() {
@@ -49,6 +92,10 @@ public record ClusterLimits(
         settings.put("valueBytes", (long) maxValueBytes);
         settings.put("keyLifetimeMs", keyLifetimeMillis);
         settings.put("foreignKeys", foreignKeys ? 1L : 0L);
+        if (hasChangeFeed()) {
+            settings.put("changeKeepMs", changeKeepMillis);
+            settings.put("changeBytes", changeBytes);
+        }
         return settings;
     }
 
@@ -57,12 +104,15 @@ public record ClusterLimits(
      *
      * @throws ReplicaException.Rejected if there is no such setting, or the value is out of range
      */
-    public static void check(String name, long value) {
+    public void check(String name, long value) {
         long[] range = RANGES.get(name);
         if (range == null) {
             throw new ReplicaException.Rejected("unknown setting \"" + name
                     + "\". Nothing was changed; valid settings are "
-                    + String.join(", ", DEFAULT.settingsByName().keySet()) + ".");
+                    + String.join(", ", settingsByName().keySet()) + ".");
+        }
+        if (!settingsByName().containsKey(name)) {
+            throw new ReplicaException.Rejected(name + " can't be set: " + FeedPragma.NEEDS_UPGRADE + ".");
         }
         if (value < range[0] || value > range[1]) {
             throw new ReplicaException.Rejected(
@@ -77,6 +127,13 @@ public record ClusterLimits(
 
     public ClusterLimits withForeignKeys(boolean enforced) {
         return new ClusterLimits(
-                steps, maxReturnedBytes, maxStatementBytes, maxValueBytes, keyLifetimeMillis, enforced);
+                steps,
+                maxReturnedBytes,
+                maxStatementBytes,
+                maxValueBytes,
+                keyLifetimeMillis,
+                enforced,
+                changeKeepMillis,
+                changeBytes);
     }
 }

@@ -27,6 +27,7 @@ public final class WriteConnection implements AutoCloseable {
     private final List<SQLiteUpdateListener> updateListeners = new ArrayList<>();
     private ClusterLimits limits;
     private boolean worn;
+    private long rollbacks;
 
     public WriteConnection(Path file, ClusterLimits limits) throws SQLException {
         this.file = file;
@@ -107,6 +108,7 @@ public final class WriteConnection implements AutoCloseable {
 
     /** Rolls back the open transaction, if there is one. */
     public void rollback() throws SQLException {
+        rollbacks++;
         try {
             execute("ROLLBACK");
         } catch (SQLException e) {
@@ -114,6 +116,11 @@ public final class WriteConnection implements AutoCloseable {
                 throw e;
             }
         }
+    }
+
+    /** Counts the calls of {@link #rollback}, after each of which a cache of written values is stale. */
+    public long rollbacks() {
+        return rollbacks;
     }
 
     /** Runs one of Lightraft's own statements. */

@@ -73,6 +73,10 @@ public final class StepBudget extends ProgressHandler {
         counting = on;
     }
 
+    public boolean isCounting() {
+        return counting;
+    }
+
     /** Interrupts counted statements once a condition holds. Not for entries: it may differ between nodes. */
     public void stopWhen(BooleanSupplier condition) {
         stop = condition;

@@ -6,6 +6,7 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -48,11 +49,15 @@ public record ParsedStatement(Statement statement, SqlText text) {
 
     /**
      * Returns this statement, or a refused copy if its text or a value is too long. SQLite would refuse it too, but
-     * only after it was sent.
+     * only after it was sent. Also refuses the change feed's pragmas while SQLite would get them, and ignore them.
      *
      * @throws ReplicaException.Rejected if the text or a value can't be stored as UTF-8
      */
     public ParsedStatement within(ClusterLimits limits) {
+        if (!limits.hasChangeFeed()
+                && (FeedPragma.of(text.head()) != null || text.sql().equals(FeedPragma.WATCHED))) {
+            return refused(FeedPragma.NEEDS_UPGRADE);
+        }
         int longest = limits.maxStatementBytes();
         int length = length(text.sql());
         int longestValue = 0;

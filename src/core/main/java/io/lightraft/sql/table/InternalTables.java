@@ -92,8 +92,9 @@ public final class InternalTables {
             createNewIn2(writer);
             createNewIn3(writer);
             createNewIn4(writer);
+            FeedTables.create(writer);
             writer.execute(INSERT, Rules.NEWEST.version(), text(ConfState.EMPTY));
-            change(writer, limits.settingsByName());
+            change(writer, limits.seed().settingsByName());
             writer.commit();
         }
         checkFormat(writer.jdbc());
@@ -132,6 +133,9 @@ public final class InternalTables {
         if (before < 4 && version >= 4) {
             createNewIn4(writer);
         }
+        if (before < 5 && version >= 5) {
+            FeedTables.create(writer);
+        }
         writer.execute("UPDATE _lightraft_state SET format_version = max(format_version, ?)", version);
     }
 
@@ -143,7 +147,10 @@ public final class InternalTables {
         if (version == 3 && version(writer.jdbc()) > 3) {
             IdempotencyStore.dropShortLived(writer);
         }
-        // Version 5 added no table. No new cluster has ever gone back further than to version 3.
+        if (version < 5 && version(writer.jdbc()) >= 5) {
+            FeedTables.drop(writer);
+        }
+        // No new cluster has ever gone back further than to version 3.
         writer.execute(
                 "UPDATE _lightraft_state SET format_version = min(format_version, ?)", version < 3 ? 4 : version);
     }
@@ -196,6 +203,15 @@ public final class InternalTables {
     }
 
     public static ClusterLimits readLimits(JdbcTemplate jdbc) {
+        ClusterLimits seeded = readSeededLimits(jdbc);
+        return new Rules(version(jdbc)).haveChangeFeed()
+                ? jdbc.queryForObject(
+                        "SELECT keep_millis, max_bytes FROM _lightraft_feed",
+                        (row, number) -> seeded.withChangeFeed(row.getLong(1), row.getLong(2)))
+                : seeded;
+    }
+
+    private static ClusterLimits readSeededLimits(JdbcTemplate jdbc) {
         return jdbc.queryForObject(
                 "SELECT * FROM _lightraft_state, (SELECT lifetime_millis FROM _lightraft_key_limits)",
                 (row, number) -> new ClusterLimits(
@@ -214,12 +230,14 @@ public final class InternalTables {
             "statementBytes", "_lightraft_state SET max_statement_bytes",
             "valueBytes", "_lightraft_state SET max_value_bytes",
             "foreignKeys", "_lightraft_state SET foreign_keys",
-            "keyLifetimeMs", "_lightraft_key_limits SET lifetime_millis");
+            "keyLifetimeMs", "_lightraft_key_limits SET lifetime_millis",
+            "changeKeepMs", "_lightraft_feed SET keep_millis",
+            "changeBytes", "_lightraft_feed SET max_bytes");
 
     public static void change(WriteConnection writer, Map<String, Long> settings) throws SQLException {
         for (Map.Entry<String, Long> setting : settings.entrySet()) {
             String column = COLUMNS.get(setting.getKey());
-            if (column != null) {
+            if (column != null && (!column.startsWith("_lightraft_feed") || version(writer.jdbc()) >= 5)) {
                 writer.execute("UPDATE " + column + " = ?", setting.getValue());
             }
         }

@@ -20,7 +20,7 @@ public final class RunningHash {
      * with different settings are detected.
      */
     public static long of(ClusterLimits limits) {
-        return foldValues(0, limits.settingsByName().values().toArray());
+        return foldValues(0, limits.seed().settingsByName().values().toArray());
     }
 
     public static long fold(long before, long index, List<StatementResult> results) {

@@ -50,6 +50,7 @@ public final class ChangedNames {
         SqlHead head = SqlHead.of(sql);
         String name = head.table();
         if (HARMLESS.contains(head.verb())
+                || FeedPragma.of(head) == FeedPragma.CONSUMED
                 || head.verb().equals("PRAGMA") && SqlText.parse(sql).setting() != null) {
             return;
         }

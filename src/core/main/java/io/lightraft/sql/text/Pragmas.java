@@ -90,6 +90,10 @@ final class Pragmas {
         if (!schema.equals("main") && !schema.equals("temp")) {
             return SqlText.of(sql, Kind.READ); // lets SQLite report "unknown database"
         }
+        FeedPragma ofFeed = FeedPragma.named(name);
+        if (ofFeed != null) {
+            return ofFeed.parse(sql, sets ? value(argument).text() : null);
+        }
         Setting setting = Setting.of(name);
         if (setting != null) {
             return sets
@@ -149,6 +153,11 @@ final class Pragmas {
         }
     }
 
+    /** Whether a text is one of the queries on Lightraft's own tables that stand for a pragma. */
+    static boolean isOwnQuery(String sql) {
+        return sql.equals(DATA_VERSION) || sql.equals(FeedPragma.WATCHED);
+    }
+
     /** Whether the pragma gives the same answer on every node. */
     static boolean isOfTheData(String name) {
         return OF_THE_DATA.contains(name.toLowerCase(Locale.ROOT));
@@ -172,10 +181,13 @@ final class Pragmas {
 
     /** Reads a boolean as SQLite does: true is a number of at least 1, or "on", "yes" or "true". */
     private static boolean isOn(List<Token> argument) {
-        Token value = argument.get(argument.size() - (argument.get(0).isOther('(') ? 2 : 1));
-        String text = lower(value);
+        String text = lower(value(argument));
         return ON.contains(text)
                 || text.matches("(0*[1-9]|0x0*[1-9a-f]).*") && argument.stream().noneMatch(token -> token.isOther('-'));
+    }
+
+    private static Token value(List<Token> argument) {
+        return argument.get(argument.size() - (argument.get(0).isOther('(') ? 2 : 1));
     }
 
     private static String lower(Token token) {

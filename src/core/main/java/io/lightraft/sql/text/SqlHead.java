@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * What the first words of a statement say about it. That is enough to apply it, and takes only a few tokens to read.
  *
  * @param verb the first word, or the first after a WITH clause, in upper case; empty if there is none
- * @param word the keyword before the name, in upper case: TABLE, INDEX, VIEW or TRIGGER in a CREATE, ALTER or DROP
+ * @param word the keyword before the name, in upper case: TABLE, INDEX, VIEW or TRIGGER in a CREATE, ALTER or DROP.
+ *     In a PRAGMA, the word that follows
  * @param table the name of the object that is written to or defined, without quotes; null if the first words lack it
  * @param temporary whether that object is in the connection's temp database
  */
@@ -27,6 +28,10 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
             return new SqlHead("", "", null, false);
         }
         String verb = upperCase(first);
+        if (verb.equals("PRAGMA")) {
+            Token pragma = lexer.next();
+            return new SqlHead(verb, pragma == null ? "" : upperCase(pragma), null, false);
+        }
         if (!WRITES_ROWS.contains(verb) && !CHANGES_SCHEMA.contains(verb)) {
             return new SqlHead(verb, "", null, false);
         }
@@ -80,6 +85,11 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
     /** Whether SQLite sets changes() for this statement. Other statements leave it unchanged. */
     public boolean countsRows() {
         return WRITES_ROWS.contains(verb);
+    }
+
+    /** Whether it is a PRAGMA that may change the connection or the file's header, as opposed to rows. */
+    public boolean isConfiguration() {
+        return verb.equals("PRAGMA") && FeedPragma.of(this) != FeedPragma.CONSUMED;
     }
 
     public boolean inserts() {

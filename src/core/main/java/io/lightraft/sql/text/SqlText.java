@@ -155,6 +155,9 @@ public record SqlText(
             return refused(
                     given, SqlErrors.ERROR, "SQL text can't contain a NUL character; pass the value as a parameter");
         }
+        if (Pragmas.isOwnQuery(given)) {
+            return of(given, Kind.LOCAL_READ); // a transaction's leader parses the replaced text again
+        }
         SqlHead head = SqlHead.of(given);
         String table = head.table();
         // Nearly all statements have no special name, which one pass over the text shows.

@@ -12,6 +12,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.rowid.TransactionRowids;
+import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.SqlTexts;
@@ -213,7 +214,8 @@ final class RequestRunner {
 
     /** Whether a statement, and all before it, are cheap to repeat. */
     private static boolean canShare(Statement statement, SqlText text, Transcript transcript) {
-        boolean changesRows = text.head().countsRows() && !text.head().changesSchema();
+        boolean changesRows = text.head().countsRows() && !text.head().changesSchema()
+                || FeedPragma.of(text.head()) == FeedPragma.CONSUMED;
         return (text.kind() == Kind.WRITE
                         ? changesRows
                         : text.kind() != Kind.TEMPORARY && !text.control().isBegin())

@@ -1,0 +1,215 @@
+package io.lightraft.sql.feed;
+
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.function.StepBudget;
+import io.lightraft.sql.table.RunningHash;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.FeedPragma;
+import io.lightraft.sql.text.SqlHead;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The feed's part of one writing connection. Whoever runs statements calls {@link #beforeStatement} and {@link
+ * #afterStatement} around each. The applier also marks where entries and transactions end, which appends their changes.
+ * Any method may change SQLite's {@code changes()} and {@code last_insert_rowid()}, unless it says otherwise. Confined
+ * to the connection's user.
+ */
+public final class ChangeRecorder implements AutoCloseable {
+
+    /**
+     * The log entry that is being applied.
+     *
+     * @param timeMillis the leader's clock, which readers see
+     * @param logMillis the log's clock, which never goes back; changes expire by it
+     */
+    public record Entry(long index, long seed, long timeMillis, long logMillis) {}
+
+    private static final Set<String> DEFINITIONS = Set.of("CREATE", "ALTER", "DROP");
+
+    private final WriteConnection writer;
+    private final boolean enabled;
+    private final WatchedSchema schema;
+    private final RowCapture capture;
+    private final FeedCommands commands;
+    private final ChangeLog log;
+    private @Nullable Entry entry;
+    private long numberBeforeEntry;
+    private long bytesBeforeEntry;
+
+    /**
+     * Creates the triggers of the watched tables. No transaction may be open.
+     *
+     * @param records false if the connection's writes are always rolled back; its triggers then do nothing
+     */
+    public ChangeRecorder(WriteConnection writer, Rules rules, StepBudget budget, boolean records) throws SQLException {
+        this.writer = writer;
+        enabled = rules.haveChangeFeed();
+        schema = new WatchedSchema(writer);
+        capture = new RowCapture(writer, schema, budget, records);
+        commands = new FeedCommands(writer, schema);
+        log = new ChangeLog(writer);
+        if (enabled) {
+            schema.open();
+        }
+    }
+
+    /** Appends a reset for each watched table, because the entry replaces the database. */
+    public static void appendResets(WriteConnection writer, Entry entry) throws SQLException {
+        ChangeLog log = new ChangeLog(writer);
+        log.load();
+        log.beginTransaction();
+        for (String table : new StoredChanges(writer.connection()).watched()) {
+            log.append(entry, Change.Op.RESET, Change.Layout.withoutColumns(table));
+        }
+    }
+
+    /** Begins an attempt at an entry, and forgets what an earlier attempt has left. */
+    public void beginEntry(Entry begun) throws SQLException {
+        if (enabled) {
+            entry = begun;
+            forgetTransaction();
+            log.load();
+            numberBeforeEntry = log.newestNumber();
+            bytesBeforeEntry = log.totalBytes();
+        }
+    }
+
+    /** Leaves the session's counts alone. */
+    public void beforeStatement(String sql, SqlHead head) throws SQLException {
+        if (schema.isEmpty()) {
+            return;
+        }
+        schema.refresh();
+        capture.beforeStatement(schema.mentionsReplace() || AsciiCase.contains(sql, "replace"));
+        if (DEFINITIONS.contains(head.verb())) {
+            schema.invalidate();
+        }
+        // They would block DROP COLUMN, and follow a renamed table. DROP TABLE needs them, as its cascades are changes.
+        if (head.verb().equals("ALTER") && head.table() != null) {
+            CaptureTriggers.drop(writer.connection(), head.table());
+        }
+    }
+
+    /**
+     * Checks a statement that has run. Leaves the session's counts alone.
+     *
+     * @return its result, or a failure if it must be undone
+     * @throws SQLException if the statement failed only because its changes could not be captured
+     */
+    public StatementResult afterStatement(SqlHead head, StatementResult result) throws SQLException {
+        capture.checkFault();
+        boolean defined = DEFINITIONS.contains(head.verb()) && !(result instanceof StatementResult.Failed);
+        StatementResult refusal = defined && !schema.isEmpty() ? commands.checkTriggers() : null;
+        return refusal != null ? refusal : result;
+    }
+
+    /** Whether this is one of the pragmas for {@link #run}. Under older rules SQLite gets them, and ignores them. */
+    public boolean handles(SqlHead head) {
+        return enabled && FeedPragma.of(head) != null;
+    }
+
+    /** Runs a pragma. Returns its failure, or null on success. */
+    public StatementResult.@Nullable Failed run(String sql, SqlHead head, long timeMillis) throws SQLException {
+        String argument = FeedPragma.argument(sql);
+        return switch (Objects.requireNonNull(FeedPragma.of(head))) {
+            case WATCH -> {
+                StatementResult.Failed failure = commands.watch(argument);
+                yield failure != null ? failure : commands.checkTriggers();
+            }
+            case UNWATCH -> commands.unwatch(argument);
+            case CONSUMED -> {
+                log.forgetConsumers();
+                yield commands.consumed(argument, timeMillis);
+            }
+        };
+    }
+
+    /** Whether the watched tables may have changed on this connection, so that others lack triggers. */
+    public boolean hasChangedTriggers() {
+        return schema.mayNeedRefresh();
+    }
+
+    /** Whether {@link #endTransaction} has anything to do. */
+    public boolean hasPending() {
+        return schema.isAffected() || schema.mayNeedRefresh();
+    }
+
+    /** Appends the net changes since the last transaction ended. No savepoint may be rolled back past this call. */
+    public void endTransaction() throws SQLException {
+        schema.refresh();
+        if (!schema.isAffected()) {
+            return;
+        }
+        Entry current = Objects.requireNonNull(entry);
+        List<Watch> affected = schema.affected();
+        log.beginTransaction();
+        appendTableEvents(current, affected);
+        boolean fits = capture.forEachChange((layout, before, after) -> {
+            Change.Op op =
+                    before.length == 0 ? Change.Op.CREATE : after.length == 0 ? Change.Op.DELETE : Change.Op.UPDATE;
+            log.append(current, op, layout, before, after);
+            return !log.isTransactionOversized();
+        });
+        if (!fits) {
+            log.undoTransaction();
+            affected.forEach(watch -> watch.needsReset |= watch.rowsTouched);
+            appendTableEvents(current, affected);
+        }
+        forgetTransaction();
+    }
+
+    private void appendTableEvents(Entry current, List<Watch> affected) throws SQLException {
+        for (Watch watch : affected) {
+            if (watch.isReset()) {
+                log.append(current, Change.Op.RESET, Change.Layout.withoutColumns(watch.name));
+            } else if (watch.columnsChanged) {
+                log.append(
+                        current,
+                        Change.Op.SCHEMA,
+                        Objects.requireNonNull(watch.table).usualLayout());
+            }
+        }
+    }
+
+    /** Ends a transaction that was rolled back completely. Leaves the session's counts alone. */
+    public void discardTransaction() throws SQLException {
+        schema.refresh();
+        forgetTransaction();
+    }
+
+    private void forgetTransaction() throws SQLException {
+        if (schema.isAffected()) {
+            schema.forgetTransaction();
+            capture.forgetTransaction();
+        }
+    }
+
+    /** Ends an entry whose statements ran: ends its last transaction, and trims the feed. */
+    public void endEntry() throws SQLException {
+        if (entry != null) {
+            endTransaction();
+            log.trim(entry.logMillis(), log.totalBytes() - bytesBeforeEntry);
+        }
+    }
+
+    /**
+     * Adds the number and size of the changes of the entry that was applied last to a running hash. Their values are
+     * left out, as the last digits of a computed number may differ between processors.
+     */
+    public long foldInto(long hash, long index) {
+        return entry == null || entry.index() != index || log.newestNumber() == numberBeforeEntry
+                ? hash
+                : RunningHash.foldValues(hash, log.newestNumber(), log.totalBytes());
+    }
+
+    @Override
+    public void close() throws SQLException {
+        capture.forgetTransaction();
+    }
+}

@@ -1,0 +1,137 @@
+package io.lightraft.sql.feed;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.FeedPragma;
+import io.lightraft.sql.text.SqlText;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the pragmas that write. Each method returns the failure to report, or null on success. */
+final class FeedCommands {
+
+    private static final int MAX_NAME_CHARS = 1_000;
+    private static final String NO_POSITION = "-";
+
+    private final WriteConnection writer;
+    private final WatchedSchema schema;
+    private final StoredChanges stored;
+
+    FeedCommands(WriteConnection writer, WatchedSchema schema) {
+        this.writer = writer;
+        this.schema = schema;
+        stored = new StoredChanges(writer.connection());
+    }
+
+    @Nullable
+    Failed watch(String table) throws SQLException {
+        if (isWatched(table)) {
+            return null;
+        }
+        String name = nameInSchema(table);
+        if (name == null) {
+            return noSuchTable(table);
+        }
+        if (name.length() > MAX_NAME_CHARS) {
+            return refused("can't watch a table whose name has more than " + MAX_NAME_CHARS + " characters; rename it");
+        }
+        if (AsciiCase.lower(name).startsWith(SqlText.RESERVED_PREFIX)
+                || TableDefinition.read(writer.connection(), name) == null) {
+            return refused("can't watch " + name + ": only ordinary tables can be watched, not views, virtual tables"
+                    + " or internal tables; watch the table that has the rows");
+        }
+        writer.execute("INSERT INTO main._lightraft_watched VALUES(?)", name);
+        schema.invalidate();
+        return null;
+    }
+
+    @Nullable
+    Failed unwatch(String table) throws SQLException {
+        if (!isWatched(table)) {
+            return nameInSchema(table) == null ? noSuchTable(table) : null;
+        }
+        writer.execute("DELETE FROM main._lightraft_watched WHERE name = ?", table);
+        schema.invalidate();
+        return null;
+    }
+
+    private boolean isWatched(String table) throws SQLException {
+        return writer.number("SELECT count(*) FROM main._lightraft_watched WHERE name = ?", table) > 0;
+    }
+
+    private @Nullable String nameInSchema(String table) throws SQLException {
+        List<String> names = Queries.list(
+                writer.connection(),
+                "SELECT name FROM main.sqlite_schema WHERE type IN ('table', 'view') AND name = ? COLLATE NOCASE",
+                row -> row.getString(1),
+                table);
+        return names.isEmpty() ? null : names.get(0);
+    }
+
+    private static Failed noSuchTable(String table) {
+        return new Failed(SqlErrors.ERROR, "no such table: " + table);
+    }
+
+    /** Refuses a user's TEMP trigger on a watched table. It might change a row before ours has saved it. */
+    @Nullable
+    Failed checkTriggers() throws SQLException {
+        for (String table : CaptureTriggers.tablesWithOtherTriggers(writer.connection())) {
+            if (isWatched(table)) {
+                return refused("a watched table can't have a TEMP trigger: " + table + "; use an ordinary trigger");
+            }
+        }
+        return null;
+    }
+
+    /** Moves a consumer from one position to another, or removes it. */
+    @Nullable
+    Failed consumed(String argument, long timeMillis) throws SQLException {
+        String[] words = argument.strip().split("\\s+", 4);
+        if (words.length != 3 || !FeedPragma.isConsumerName(words[0])) {
+            return refused("invalid PRAGMA consumed; use PRAGMA consumed='NAME FROM TO', with - as FROM for a new name."
+                    + " A name has 1 to 100 letters, digits and _.:-");
+        }
+        try {
+            return move(words[0], position(words[1]), position(words[2]), timeMillis);
+        } catch (IllegalArgumentException e) {
+            return refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static @Nullable Position position(String word) {
+        return word.equals(NO_POSITION) ? null : Position.parse(word);
+    }
+
+    private @Nullable Failed move(String name, @Nullable Position from, @Nullable Position to, long timeMillis)
+            throws SQLException {
+        StoredChanges.Consumer consumer = stored.consumer(name);
+        Position present = consumer == null ? null : consumer.position();
+        if (!Objects.equals(present, from)) {
+            return refused("consumer position has moved: " + name + " is at " + Objects.toString(present, NO_POSITION)
+                    + ", not at " + Objects.toString(from, NO_POSITION)
+                    + ". Roll back, and continue from the stored position.");
+        }
+        if (to == null) {
+            writer.execute("DELETE FROM main._lightraft_consumers WHERE name = ?", name);
+        } else if (stored.isAvailable(to)) {
+            writer.execute(
+                    "REPLACE INTO main._lightraft_consumers VALUES(?, ?, ?, ?)",
+                    name,
+                    to.number(),
+                    to.check(),
+                    timeMillis);
+        } else {
+            return refused(String.valueOf(new StoredChanges.PositionUnavailable(to).getMessage()));
+        }
+        return null;
+    }
+
+    private static Failed refused(String message) {
+        return new Failed(SqlErrors.REFUSED, message);
+    }
+}

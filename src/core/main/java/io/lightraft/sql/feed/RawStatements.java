@@ -1,0 +1,88 @@
+package io.lightraft.sql.feed;
+
+import io.lightraft.sql.connection.PreparedStatements;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.core.Codes;
+import org.sqlite.core.CoreStatement;
+import org.sqlite.core.DB;
+
+/**
+ * Runs the statements that each change needs, and keeps them prepared. It bypasses JDBC's result sets, which fetch the
+ * column names for each execution, and can't return a text as it is stored.
+ */
+final class RawStatements {
+
+    static final byte[] NO_BYTES = {};
+
+    private final PreparedStatements prepared;
+
+    RawStatements(Connection connection) {
+        prepared = new PreparedStatements(connection);
+    }
+
+    /** Runs a statement, and returns its first row, or null if it has none. */
+    @Nullable
+    List<@Nullable Object> run(String sql, @Nullable Object... parameters) throws SQLException {
+        CoreStatement statement = (CoreStatement) prepared.get(sql);
+        try {
+            if (!statement.getDatabase().execute(statement, parameters)) {
+                return null;
+            }
+            try {
+                return statement.pointer.<List<@Nullable Object>, SQLException>safeRun(RawStatements::row);
+            } finally {
+                statement.pointer.<SQLException>safeRunInt(DB::reset);
+            }
+        } catch (SQLException e) {
+            prepared.forget(sql);
+            throw e;
+        }
+    }
+
+    /** Returns the current row of a running query, with the values that {@link RowCodec} takes. */
+    static List<@Nullable Object> row(Statement query) throws SQLException {
+        return ((CoreStatement) query).pointer.<List<@Nullable Object>, SQLException>safeRun(RawStatements::row);
+    }
+
+    private static List<@Nullable Object> row(DB db, long statement) throws SQLException {
+        int count = db.column_count(statement);
+        List<@Nullable Object> row = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            row.add(
+                    switch (db.column_type(statement, i)) {
+                        case Codes.SQLITE_INTEGER -> Long.valueOf(db.column_long(statement, i));
+                        case Codes.SQLITE_FLOAT -> Double.valueOf(db.column_double(statement, i));
+                        case Codes.SQLITE_TEXT -> new RowCodec.Text(orEmpty(db.column_blob(statement, i)));
+                        case Codes.SQLITE_BLOB -> orEmpty(db.column_blob(statement, i));
+                        default -> null;
+                    });
+        }
+        return row;
+    }
+
+    /** The driver returns null for an empty text or blob. */
+    static byte[] orEmpty(byte @Nullable [] bytes) {
+        return Objects.requireNonNullElse(bytes, NO_BYTES);
+    }
+
+    /** Returns the SQL for one of the values that {@link #parameters} binds. A text is bound as bytes and a flag. */
+    static String parameter(int index) {
+        return "CASE WHEN ?%2$s THEN CAST(?%1$s AS TEXT) ELSE ?%1$s END".formatted(2 * index + 1, 2 * index + 2);
+    }
+
+    static @Nullable Object[] parameters(List<@Nullable Object> values) {
+        @Nullable Object[] parameters = new Object[2 * values.size()];
+        for (int i = 0; i < values.size(); i++) {
+            Object value = values.get(i);
+            parameters[2 * i] = value instanceof RowCodec.Text text ? text.bytes() : value;
+            parameters[2 * i + 1] = value instanceof RowCodec.Text ? 1 : 0;
+        }
+        return parameters;
+    }
+}

@@ -1,0 +1,163 @@
+package io.lightraft.sql.feed;
+
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.text.AsciiCase;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a connection's triggers in step with the watched names and the schema, and notes how each table changed. A
+ * connection on which either has changed is closed after its SQLite transaction, so only a ROLLBACK TO can undo
+ * something here unannounced.
+ */
+final class WatchedSchema {
+
+    private static final String DEFINITIONS = "SELECT type, tbl_name, sql FROM main.sqlite_schema WHERE sql NOT NULL"
+            + " UNION ALL SELECT 'temp', '', sql FROM temp.sqlite_schema WHERE name NOT GLOB '_lightraft*' AND sql NOT NULL"
+            + " ORDER BY 3";
+
+    private final WriteConnection writer;
+    /** By id. */
+    private final List<Watch> watches = new ArrayList<>();
+    /** Those that the current transaction has affected. */
+    private final Set<Watch> affected = new HashSet<>();
+
+    private boolean mentionsReplace;
+    private boolean stale;
+    /** The schemas' versions at the last refresh; null while nothing has changed on this connection. */
+    private @Nullable List<Long> versions;
+
+    WatchedSchema(WriteConnection writer) {
+        this.writer = writer;
+    }
+
+    /** Reads the watched tables, and creates their triggers. No transaction may be open. */
+    void open() throws SQLException {
+        writer.execute("BEGIN"); // another connection may be changing the schema
+        read();
+        writer.commit();
+        forgetTransaction();
+    }
+
+    boolean isEmpty() {
+        return watches.isEmpty() && !stale;
+    }
+
+    Watch get(int id) {
+        return watches.get(id);
+    }
+
+    /** Whether a constraint or a trigger may resolve conflicts by REPLACE. */
+    boolean mentionsReplace() {
+        return mentionsReplace;
+    }
+
+    /** Notes that the schema or the watched names are being changed. */
+    void invalidate() {
+        stale = true;
+        writer.markForReopen();
+    }
+
+    /** Catches up with changes, and with rollbacks of them. */
+    void refresh() throws SQLException {
+        if (stale || versions != null && !versions.equals(versions())) {
+            read();
+            stale = false;
+            versions = versions();
+        }
+    }
+
+    boolean mayNeedRefresh() {
+        return stale || versions != null;
+    }
+
+    private List<Long> versions() throws SQLException {
+        return List.of(writer.number("PRAGMA main.schema_version"), writer.number("PRAGMA temp.schema_version"));
+    }
+
+    @SuppressWarnings("try")
+    private void read() throws SQLException {
+        List<String> names = new StoredChanges(writer.connection()).watched();
+        if (names.isEmpty() && watches.isEmpty()) {
+            return;
+        }
+        for (String name : names) {
+            if (watches.stream().noneMatch(watch -> watch.name.equals(name))) {
+                watches.add(new Watch(watches.size(), name));
+            }
+        }
+        try (LiftedLimits limits = new LiftedLimits(writer.connection())) {
+            Map<String, String> definitions = readDefinitions();
+            Map<String, String> triggers = new TreeMap<>();
+            for (Watch watch : watches) {
+                update(watch, names.contains(watch.name), definitions.getOrDefault(AsciiCase.lower(watch.name), ""));
+                triggers.putAll(watch.triggers);
+            }
+            CaptureTriggers.install(writer.connection(), triggers);
+        }
+    }
+
+    /** Returns the definitions of each table and its indexes, by its name in lower case. */
+    private Map<String, String> readDefinitions() throws SQLException {
+        Map<String, String> definitions = new HashMap<>();
+        mentionsReplace = false;
+        Queries.forEach(writer.connection(), DEFINITIONS, row -> {
+            String sql = row.getString(3);
+            mentionsReplace |= AsciiCase.contains(sql, "replace");
+            if (Set.of("table", "index").contains(row.getString(1))) {
+                definitions.merge(AsciiCase.lower(row.getString(2)), sql, String::concat);
+            }
+        });
+        return definitions;
+    }
+
+    private void update(Watch watch, boolean isWatched, String definitions) throws SQLException {
+        WatchedTable before = watch.table;
+        if (isWatched && before != null && definitions.equals(watch.definitions)) {
+            return;
+        }
+        WatchedTable now = isWatched ? WatchedTable.describe(writer.connection(), watch.name) : null;
+        if (isWatched != watch.isWatched || (before == null) != (now == null)) {
+            affect(watch).needsReset = true;
+        } else if (before != null && now != null && !before.columnNames().equals(now.columnNames())) {
+            // After two changes the names no longer tell what became of the values: DROP COLUMN a, ADD COLUMN a.
+            affect(watch).needsReset |= watch.columnsChanged;
+            watch.columnsChanged = true;
+        }
+        watch.isWatched = isWatched;
+        watch.table = now;
+        watch.definitions = definitions;
+        watch.triggers = now == null ? Map.of() : CaptureTriggers.of(now, watch.id);
+    }
+
+    /** Notes that the current transaction concerns a watch, and returns it. */
+    Watch affect(Watch watch) {
+        affected.add(watch);
+        return watch;
+    }
+
+    boolean isAffected() {
+        return !affected.isEmpty();
+    }
+
+    /** Returns the watches that the current transaction concerns, by name. */
+    List<Watch> affected() {
+        List<Watch> sorted = new ArrayList<>(affected);
+        sorted.sort(Comparator.comparing(watch -> watch.name));
+        return sorted;
+    }
+
+    void forgetTransaction() {
+        affected.forEach(Watch::forgetTransaction);
+        affected.clear();
+    }
+}

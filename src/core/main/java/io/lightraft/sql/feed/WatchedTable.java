@@ -1,0 +1,226 @@
+package io.lightraft.sql.feed;
+
+import io.lightraft.sql.feed.TableDefinition.Column;
+import io.lightraft.sql.feed.TableDefinition.Term;
+import io.lightraft.sql.feed.TableDefinition.UniqueIndex;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * The queries that read a watched table's rows. A <i>row</i> here is the rowid and then the stored columns. An
+ * <i>identity</i> is the rowid and then the primary key. The rowid is NULL if the table has none.
+ */
+final class WatchedTable {
+
+    /**
+     * A query for the identity of the row that new values conflict with in one unique index.
+     *
+     * @param arguments for each of its parameters, the index in {@link #reported}
+     */
+    record ConflictQuery(String sql, List<Integer> arguments) {}
+
+    /** With longer column names, the triggers might exceed a connection's length limit. */
+    private static final int MAX_NAMES_CHARS = 100_000;
+
+    private static final Set<String> CONSTANTS =
+            Set.of("null", "true", "false", "current_time", "current_date", "current_timestamp");
+
+    final String name;
+    /** The quoted columns of an identity. */
+    final List<String> identity = new ArrayList<>();
+    /** What triggers report of a new row: its identity, and whatever else the {@link #conflicts} need. */
+    final List<String> reported = new ArrayList<>();
+
+    final List<ConflictQuery> conflicts = new ArrayList<>();
+    /** Whether an UPDATE OR REPLACE may store a default in the key, which a BEFORE trigger doesn't see. */
+    final boolean keyHasDefault;
+    /** Whether its rows can't be listed, for example because its columns have taken all names of the rowid. */
+    final boolean resetsOnly;
+
+    private final List<Column> columns;
+    private final List<Integer> identityInRow = new ArrayList<>();
+    private final Change.Layout keyLayout;
+    private final Change.Layout rowidLayout;
+    private final String from;
+    private final String selectAll;
+    private final String selectByRowid;
+    private final String selectByKey;
+
+    /** Returns null if there is no ordinary table of that name. */
+    static @Nullable WatchedTable describe(SQLiteConnection connection, String name) throws SQLException {
+        TableDefinition definition = TableDefinition.read(connection, name);
+        return definition == null ? null : new WatchedTable(name, definition);
+    }
+
+    private WatchedTable(String name, TableDefinition definition) {
+        this.name = name;
+        columns = definition.columns();
+        List<Column> keyColumns = columns.stream()
+                .filter(column -> column.keyPosition() > 0)
+                .sorted(Comparator.comparingInt(Column::keyPosition))
+                .toList();
+        List<String> key = keyColumns.stream().map(Column::name).toList();
+        List<String> stored = columns.stream()
+                .filter(column -> !column.virtual())
+                .map(Column::name)
+                .toList();
+        UniqueIndex primary = definition.indexes().stream()
+                .filter(UniqueIndex::primary)
+                .findAny()
+                .orElse(null);
+        String rowid = !definition.hasRowid() ? null : primary == null && !key.isEmpty() ? key.get(0) : freeRowidName();
+        keyHasDefault = primary != null && keyColumns.stream().anyMatch(column -> column.nullReplacement() != null);
+        resetsOnly = definition.hasRowid() && rowid == null
+                || String.join("", columnNames()).length() > MAX_NAMES_CHARS;
+        keyLayout = new Change.Layout(name, key, stored);
+        rowidLayout = rowid == null
+                ? keyLayout
+                : new Change.Layout(
+                        name,
+                        List.of(rowid),
+                        Stream.concat(Stream.of(rowid), stored.stream()).toList());
+
+        identity.add(rowid == null ? "NULL" : Token.quoted(rowid));
+        identityInRow.add(0);
+        for (String column : key) {
+            identity.add(Token.quoted(column));
+            identityInRow.add(1 + stored.indexOf(column));
+        }
+        reported.addAll(identity);
+        from = " FROM main." + Token.quoted(name);
+        selectAll = stored.stream()
+                .map(Token::quoted)
+                .collect(Collectors.joining(", ", "SELECT " + identity.get(0) + ", ", from));
+        String hasRowid = " WHERE " + identity.get(0) + " = " + RawStatements.parameter(0);
+        selectByRowid = selectAll + hasRowid;
+        selectByKey = primary == null
+                ? selectByRowid
+                : selectAll + where(primary, term -> RawStatements.parameter(identity.lastIndexOf(term.sql()) - 1));
+        if (rowid != null) {
+            conflicts.add(new ConflictQuery("SELECT " + String.join(", ", identity) + from + hasRowid, List.of(0)));
+        }
+        definition.indexes().forEach(index -> conflicts.add(conflictQuery(index)));
+    }
+
+    private @Nullable String freeRowidName() {
+        return Stream.of("rowid", "_rowid_", "oid")
+                .filter(rowid -> columns.stream()
+                        .noneMatch(column -> AsciiCase.lower(column.name()).equals(rowid)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Compares row values, as a long chain of ANDs would exceed SQLite's depth of expressions. */
+    private static String where(UniqueIndex index, Function<Term, String> wanted) {
+        StringJoiner terms = new StringJoiner(", ", "(", ")");
+        StringJoiner values = new StringJoiner(", ", "(", ")");
+        for (Term term : index.terms()) {
+            terms.add(term.sql());
+            values.add(wanted.apply(term) + " COLLATE " + Token.quoted(term.collation()));
+        }
+        return " WHERE " + terms + " = " + values + (index.where() == null ? "" : " AND (" + index.where() + ")");
+    }
+
+    private ConflictQuery conflictQuery(UniqueIndex index) {
+        List<Integer> arguments = new ArrayList<>();
+        String where = where(index, term -> {
+            if (term.column() != null) {
+                return newValue(term.column(), arguments);
+            }
+            Set<String> words = SqlLexer.tokens(term.sql()).stream()
+                    .map(token -> AsciiCase.lower(token.text()))
+                    .collect(Collectors.toSet());
+            String row = columns.stream()
+                    .filter(column -> words.contains(AsciiCase.lower(column.name())))
+                    .map(column -> ", " + newValue(column, arguments) + " AS " + Token.quoted(column.name()))
+                    .collect(Collectors.joining());
+            return "(SELECT " + term.sql() + " FROM (SELECT 0" + row + "))";
+        });
+        return new ConflictQuery("SELECT " + String.join(", ", identity) + from + where, arguments);
+    }
+
+    /** Returns the SQL for the value that a column is about to get, and adds it to the arguments. */
+    private String newValue(Column column, List<Integer> arguments) {
+        // Before an UPDATE, some releases of SQLite compute a generated column only from columns that a trigger names.
+        for (Column needed : column.generated() ? columns : List.of(column)) {
+            if (!reported.contains(Token.quoted(needed.name()))) {
+                reported.add(Token.quoted(needed.name()));
+            }
+        }
+        String value = RawStatements.parameter(arguments.size());
+        arguments.add(reported.indexOf(Token.quoted(column.name())));
+        String replacement = column.nullReplacement();
+        // The query must not draw from the entry's random numbers.
+        return replacement == null || AsciiCase.contains(replacement, "random")
+                ? value
+                : "coalesce(" + value + ", " + expression(replacement) + ")";
+    }
+
+    /** Returns a default as an expression. A default that is a name means that text. */
+    private static String expression(String fallback) {
+        List<Token> tokens = SqlLexer.tokens(fallback);
+        return tokens.size() == 1 && tokens.get(0).isName() && !CONSTANTS.contains(AsciiCase.lower(fallback))
+                ? "'" + tokens.get(0).text().replace("'", "''") + "'"
+                : fallback + "\n"; // it may end with a comment
+    }
+
+    /** Returns the names of all columns, including virtual ones. */
+    List<String> columnNames() {
+        return columns.stream().map(Column::name).toList();
+    }
+
+    String selectAll() {
+        return selectAll;
+    }
+
+    /** Returns the query for the row with a key, as {@link #keyOf} returns it. It compares with the key's collation. */
+    String select(boolean byRowid) {
+        return byRowid ? selectByRowid : selectByKey;
+    }
+
+    List<@Nullable Object> identityOf(List<@Nullable Object> row) {
+        List<@Nullable Object> values = new ArrayList<>(identityInRow.size());
+        for (int index : identityInRow) {
+            values.add(row.get(index));
+        }
+        return values;
+    }
+
+    /** Whether the rowid stands in for the primary key, which is missing or, as SQLite allows, has a NULL. */
+    boolean isKeyedByRowid(List<@Nullable Object> identityValues) {
+        List<@Nullable Object> key = keyOf(identityValues, false);
+        return identityValues.get(0) != null && (key.isEmpty() || key.contains(null));
+    }
+
+    List<@Nullable Object> keyOf(List<@Nullable Object> identityValues, boolean byRowid) {
+        return byRowid ? identityValues.subList(0, 1) : identityValues.subList(1, identity.size());
+    }
+
+    Change.Layout layout(boolean byRowid) {
+        return byRowid ? rowidLayout : keyLayout;
+    }
+
+    /** Returns the layout that a row has unless its primary key has a NULL. */
+    Change.Layout usualLayout() {
+        return resetsOnly
+                ? Change.Layout.withoutColumns(name)
+                : layout(keyLayout.key().isEmpty());
+    }
+
+    /** Returns the part of a row that its layout has. */
+    List<@Nullable Object> valuesOf(List<@Nullable Object> row, boolean byRowid) {
+        return byRowid ? row : row.subList(1, row.size());
+    }
+}
