@@ -296,6 +296,7 @@ class ArchitectureTests {
             .resideOutsideOfPackages(
                     ROOT + "sql..",
                     ROOT + "backup.dump..",
+                    ROOT + "backup.undo..",
                     ROOT + "node.storage..",
                     ROOT + "jdbc..",
                     ROOT + "embedded..")

@@ -2,6 +2,7 @@ package io.lightraft.cli;
 
 import io.lightraft.cli.backup.BackupsCommand;
 import io.lightraft.cli.backup.RestoreCommand;
+import io.lightraft.cli.backup.UndoCommand;
 import io.lightraft.cli.backup.UploadCopyCommand;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.Subcommand;
@@ -40,6 +41,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             LoadCommand.class,
             BackupsCommand.class,
             RestoreCommand.class,
+            UndoCommand.class,
             RecoverCommand.class,
             SkipCommand.class,
             TrainingRun.class,

@@ -1,6 +1,5 @@
 package io.lightraft.backup.dump;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lightraft.node.api.ReplicaException;
@@ -156,14 +155,14 @@ final class SqlDump {
         byte[] insert = ("INSERT INTO " + Token.quoted(table) + (named ? "(" + String.join(",", names) + ")" : "")
                         + " VALUES(")
                 .getBytes(UTF_8);
-        String literals = names.stream().map(SqlDump::asLiteral).collect(Collectors.joining(", "));
+        String literals = names.stream().map(SqlLiterals::asLiteral).collect(Collectors.joining(", "));
         try (PreparedStatement select = connection.prepareStatement(
                         "SELECT " + literals + " FROM " + Token.quoted(table) + " NOT INDEXED");
                 ResultSet rows = select.executeQuery()) {
             while (rows.next()) {
                 out.write(insert);
                 for (int i = 1; i <= names.size(); i++) {
-                    out.write(readable(rows.getBytes(i)));
+                    out.write(SqlLiterals.readable(rows.getBytes(i)));
                     out.write(i < names.size() ? ',' : ')');
                 }
                 line(";");
@@ -182,30 +181,6 @@ final class SqlDump {
                 && !column("SELECT 1 FROM (SELECT count(*) AS n, min(" + rowid + ") AS low, max(" + rowid
                                 + ") AS high FROM " + Token.quoted(table) + " NOT INDEXED) WHERE low < 1 OR high > n")
                         .isEmpty();
-    }
-
-    /**
-     * Returns an expression that formats a column as an SQL literal. Text with a NUL or CR is written in hexadecimal:
-     * SQL can't contain a NUL and quote() stops there, and sqlite3's shell drops carriage returns.
-     */
-    private static String asLiteral(String column) {
-        return "iif(typeof(" + column + ") = 'text' AND (instr(" + column + ", char(0)) OR instr(" + column
-                + ", char(13))), 'CAST(x''' || hex(" + column
-                + ") || ''' AS TEXT)', quote(" + column + "))";
-    }
-
-    /**
-     * Rewrites a literal in hexadecimal if it is not valid UTF-8, as old applications leave it. It would not load
-     * otherwise.
-     */
-    private static byte[] readable(byte[] literal) {
-        if (NonUtf8Text.isUtf8(literal)) {
-            return literal;
-        }
-        String quoted = new String(literal, ISO_8859_1);
-        byte[] text =
-                quoted.substring(1, quoted.length() - 1).replace("''", "'").getBytes(ISO_8859_1);
-        return NonUtf8Text.literal(text).getBytes(UTF_8);
     }
 
     private static String literal(String text) {

@@ -61,6 +61,24 @@ public final class DetachedState implements AutoCloseable {
         }
     }
 
+    /** Applies the next entry, and reports what each of its statements did. */
+    public EntryStatements.Outcome apply(CommittedEntry entry, EntryStatements.Listener listener) throws IOException {
+        try {
+            return new EntryStatements(machine).apply(entry, listener);
+        } catch (SQLException | FailedEntryException | UnappliableEntryException | NodeFault e) {
+            throw new IOException("can't replay entry " + entry.index() + ": " + NodeFault.reason(e), e);
+        }
+    }
+
+    /** Applies only the first statements of the next entry. No entry can be applied after that. */
+    public void applyFirst(CommittedEntry entry, int statements) throws IOException {
+        try {
+            new EntryStatements(machine).applyFirst(entry, statements);
+        } catch (SQLException e) {
+            throw new IOException("entry " + entry.index() + " can't be divided there: " + SqlErrors.message(e), e);
+        }
+    }
+
     /** Makes the copy the initial state of a new cluster. */
     public void begin(AppliedPosition beginning, UUID lineage) throws IOException {
         try {

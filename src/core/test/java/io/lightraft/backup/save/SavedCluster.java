@@ -165,7 +165,8 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
         return index;
     }
 
-    private void append(Entry entry) {
+    /** Appends the next entry of another node's log. */
+    public void append(Entry entry) {
         entries.add(entry);
         state.apply(List.of(CommittedEntry.of(entry, entry.data().length == 0)));
     }

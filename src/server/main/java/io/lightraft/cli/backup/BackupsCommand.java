@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
  * The command {@code backups [LOCATION]}: lists what can be restored. {@code --around TIME} lists the statements that ran
  * then, and {@code --check} proves by a restore that the backup is good.
  */
-@Command(name = "backups", description = "List the continuous backups, or verify them.")
+@Command(name = "backups", description = "List the continuous backups, search them for a statement, or verify them.")
 public final class BackupsCommand extends ArchiveCommand {
 
     private static final String NO_COPY = " has no copy of the database yet, so nothing can be restored from it";
@@ -61,7 +61,7 @@ public final class BackupsCommand extends ArchiveCommand {
     protected int run() throws IOException {
         try (Place place = Places.open(place(location))) {
             if (search.isRequested() && !check) {
-                return search.run(place, branchId, clusterName(location), out, errors);
+                return search.run(this, place, branchId, clusterName(location), out, errors);
             }
             Archive archive = Archive.read(place);
             List<BranchInfo> branches = new ArrayList<>();

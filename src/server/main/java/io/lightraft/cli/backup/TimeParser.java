@@ -22,6 +22,8 @@ final class TimeParser {
     private static final Pattern FORMAT = Pattern.compile(
             "(\\d{4}-\\d{2}-\\d{2})(?:[Tt\\s]+(\\d{2}:\\d{2}(?::\\d{2}(?:[.,]\\d{1,9})?)?))?\\s*(\\S*)");
 
+    private static final Pattern TIME_OF_DAY = Pattern.compile("(\\d{1,2}:\\d{2})(.*)");
+
     private TimeParser() {}
 
     /** Parses a time typed on this machine, and returns it in epoch milliseconds. */
@@ -52,11 +54,34 @@ final class TimeParser {
                 throw new StartupException(
                         "\"" + text + "\" has no time zone; use " + time + "Z for UTC" + ofHere(time, here));
             }
-            return time.atZone(ZoneId.of(zone.contains("/") ? parts.group(3) : zone))
+            return time.atZone(ZoneId.of(ZoneId.getAvailableZoneIds().contains(parts.group(3)) ? parts.group(3) : zone))
                     .toInstant();
         } catch (DateTimeException e) {
             throw new StartupException("\"" + text + "\" is not a valid time: " + e.getMessage());
         }
+    }
+
+    /**
+     * Parses a time for a search, where a wrong guess does no harm. Without a zone it is local time, and without a day it
+     * is the last time that the clock showed it.
+     */
+    static Instant parseLocal(String text, Instant now, ZoneId here) {
+        Matcher clock = TIME_OF_DAY.matcher(text.strip());
+        if (clock.matches()) {
+            String time = (clock.group(1).indexOf(':') == 1 ? "0" : "") + clock.group(1) + clock.group(2);
+            // Allow for a clock that is a little behind the user's.
+            Instant latest = now.plus(10, ChronoUnit.MINUTES);
+            for (LocalDate day = LocalDate.ofInstant(now, here).plusDays(2); ; day = day.minusDays(1)) {
+                Instant candidate = parseLocal(day + " " + time, now, here);
+                if (!candidate.isAfter(latest)) {
+                    return candidate;
+                }
+            }
+        }
+        Matcher parts = FORMAT.matcher(text.strip());
+        boolean lacksZone =
+                parts.matches() && parts.group(2) != null && parts.group(3).isEmpty();
+        return parse(lacksZone ? text + " " + here.getId() : text, now, here);
     }
 
     private static String ofHere(LocalDateTime time, ZoneId here) {

@@ -23,6 +23,7 @@ final class ReplaceWarning {
 
     private ReplaceWarning() {}
 
+    @SuppressWarnings("SystemConsoleNull") // JDK 22 to 24 have a console without a terminal; that only costs the pause
     static void print(Node node, PrintStream errors) throws IOException {
         JsonNode found = query(node, List.of(TABLES)).path(0);
         List<String> tables = found.path("values")

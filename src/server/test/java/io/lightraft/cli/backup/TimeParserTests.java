@@ -52,4 +52,16 @@ class TimeParserTests {
                 .isInstanceOf(StartupException.class)
                 .hasMessageStartingWith("\"" + text + "\" " + advice);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "8:03, 2026-12-23T07:03:00Z",
+        "14:03, 2026-12-22T13:03:00Z",
+        "07:30:15Z, 2026-12-23T07:30:15Z",
+        "14:03 UTC, 2026-12-22T14:03:00Z",
+        "2026-07-22 18:29, 2026-07-22T16:29:00Z"
+    })
+    void aSearchTakesTheLatestSuchTimeInTheLocalZone(String text, String moment) {
+        assertThat(TimeParser.parseLocal(text, NOW, ZoneId.of("Europe/Berlin"))).isEqualTo(moment);
+    }
 }

@@ -1,0 +1,200 @@
+package io.lightraft.backup.undo;
+
+import static io.lightraft.backup.dump.SqlLiterals.literal;
+import static io.lightraft.backup.undo.ChangedTable.NUMBER;
+import static io.lightraft.backup.undo.ChangedTable.ORPHAN;
+
+import io.lightraft.backup.undo.Table.KeyPart;
+import io.lightraft.backup.undo.Table.UniqueKey;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The statements of an undo script that find the rows that can't be reversed, before anything is written.
+ *
+ * <p>A row that differs from what the entry left is skipped. Other rows may depend on each other: a child needs its
+ * parent restored, and an old unique value needs the row that has it now reversed. Such a row is skipped if the one that
+ * it needs is. A need that no row can meet points to number 0, which is always skipped.
+ */
+final class ConflictChecks {
+
+    /** The rows that the script leaves alone, with a reason; without one if they are already as before the entry. */
+    static final String SKIPPED = "\"undo skipped\"";
+
+    /** Which row needs which. {@code frees} says that it needs a unique value of the other. */
+    static final String NEEDS = "\"undo needs\"";
+
+    private static final String SKIP = "INSERT OR IGNORE INTO " + SKIPPED + " SELECT ";
+    private static final String NEED = "INSERT INTO " + NEEDS + " SELECT ";
+
+    private final UndoPlan plan;
+    private final List<String> statements = new ArrayList<>();
+    private final Set<String> indexes = new HashSet<>();
+
+    private ConflictChecks(UndoPlan plan) {
+        this.plan = plan;
+    }
+
+    static List<String> of(UndoPlan plan) {
+        ConflictChecks checks = new ConflictChecks(plan);
+        checks.addAll();
+        return checks.statements;
+    }
+
+    private void addAll() {
+        statements.add("CREATE TEMP TABLE " + SKIPPED + "(number INTEGER PRIMARY KEY, reason TEXT)");
+        statements.add("CREATE TEMP TABLE " + NEEDS + "(number INTEGER, needs INTEGER, frees INTEGER, reason TEXT)");
+        for (ChangedTable table : plan.changed.values()) {
+            index(table.newRows(), table.key());
+            laterChanges(table);
+            if (table.diff().deleted > 0 && !table.isKeyless()) {
+                uniqueValues(table, table.key(), "", "its key is now used by another row");
+            }
+            for (UniqueKey key : table.table().uniqueKeys()) {
+                if (!key.parts().equals(table.key())
+                        && plan.toDrop.stream()
+                                .noneMatch(dropped -> dropped.name().equals(key.index()))) {
+                    uniqueValues(
+                            table,
+                            key.parts(),
+                            key.condition(),
+                            "another row now has the same " + String.join(", ", Sql.names(key.parts())));
+                }
+            }
+        }
+        for (Reference reference : plan.references()) {
+            missingParents(reference);
+            remainingChildren(reference);
+        }
+        statements.add("CREATE INDEX temp.\"undo needed\" ON " + NEEDS + "(needs)");
+        statements.add("""
+                WITH RECURSIVE blocked(number, reason) AS (
+                    SELECT 0, '' UNION SELECT number, reason FROM %1$s WHERE reason IS NOT NULL
+                    UNION SELECT n.number, n.reason FROM blocked JOIN %2$s AS n ON n.needs = blocked.number
+                      WHERE n.number NOT IN (SELECT number FROM %1$s))
+                  INSERT OR IGNORE INTO %1$s SELECT number, reason FROM blocked WHERE number > 0""".formatted(SKIPPED, NEEDS));
+    }
+
+    private void laterChanges(ChangedTable table) {
+        String ofOld = " IN (SELECT " + NUMBER + " FROM " + table.oldRows() + ")";
+        String ofNew = " IN (SELECT " + NUMBER + " FROM " + table.newRows() + ")";
+        String live = "SELECT 1 FROM " + table.live() + " AS l WHERE ";
+        if (table.isKeyless() && table.diff().deleted > 0) {
+            // Without a key, a row whose rowid is taken gets another. This keeps a second run from adding it again.
+            List<String> columns = table.table().storedColumns();
+            String all = String.join(", ", columns);
+            String rowid = table.key().get(0).expression();
+            index(
+                    table.oldRows(),
+                    columns.stream().map(column -> new KeyPart(column, "")).toList());
+            statements.add(SKIP + "o." + NUMBER + ", 'an identical row exists'\n  FROM (SELECT " + all + " FROM "
+                    + table.oldRows()
+                    + " INTERSECT SELECT " + all + " FROM " + table.live() + ") AS l CROSS JOIN " + table.oldRows()
+                    + " AS o\n  WHERE "
+                    + Sql.and(columns.stream()
+                            .map(column -> "o." + column + " IS l." + column)
+                            .toList())
+                    + " AND +o." + NUMBER + " NOT" + ofNew + " AND +o." + rowid + " IN (SELECT " + rowid + " FROM "
+                    + table.live() + ")");
+        }
+        if (table.diff().deleted + table.diff().updated > 0) {
+            statements.add(SKIP + NUMBER + ", NULL FROM " + table.oldRows() + " AS o\n  WHERE EXISTS(" + live
+                    + table.sameRow("l", "o") + ")");
+        }
+        if (table.diff().inserted + table.diff().updated > 0) {
+            statements.add(SKIP + NUMBER + ", CASE WHEN EXISTS(" + live + Sql.sameKey(table.key(), "l", "n")
+                    + ") THEN 'it has changed since'\n    WHEN " + NUMBER + ofOld
+                    + " THEN 'it was deleted since' END\n  FROM " + table.newRows() + " AS n WHERE NOT EXISTS(" + live
+                    + table.sameRow("l", "n") + ")");
+        }
+    }
+
+    /** An old row needs each live row with the same unique value to be reversed. */
+    private void uniqueValues(ChangedTable table, List<KeyPart> unique, String condition, String reason) {
+        List<KeyPart> key = table.key();
+        String values = Sql.list(positions(unique), i -> unique.get(i).expression() + " AS u" + i);
+        statements.add(NEED + "o.number, coalesce(n." + NUMBER + ", 0), 1, " + literal(reason)
+                + "\n  FROM (SELECT " + NUMBER + " AS number, " + values + " FROM " + table.oldRows() + " AS "
+                + table.table().quoted() + condition + ") AS o"
+                + "\n  JOIN (SELECT " + Sql.list(positions(key), i -> key.get(i).expression() + " AS k" + i) + ", "
+                + values + " FROM " + table.live() + condition + ") AS l"
+                + "\n    ON "
+                + Sql.and(positions(unique).stream()
+                        .map(i -> "l.u" + i + " = o.u" + i + unique.get(i).collation())
+                        .toList())
+                + "\n  LEFT JOIN " + table.newRows() + " AS n ON "
+                + Sql.and(positions(key).stream()
+                        .map(i -> "n." + key.get(i).expression() + " = l.k" + i
+                                + key.get(i).collation())
+                        .toList())
+                + "\n  WHERE n." + NUMBER + " IS NOT o.number");
+    }
+
+    /**
+     * An old row that gets a reference back needs its parent. If the entry removed that parent, only the same row will
+     * do: another that has its key now is somebody else.
+     */
+    private void missingParents(Reference reference) {
+        ChangedTable child = plan.changeOf(reference.child());
+        ChangedTable parent = plan.changeOf(reference.parent());
+        if (child == null || child.diff().deleted + child.diff().updated == 0) {
+            return;
+        }
+        String needed = "NULL";
+        String join = "";
+        if (parent != null) {
+            index(parent.oldRows(), reference.key());
+            needed = "p." + NUMBER;
+            join = "\n  LEFT JOIN " + parent.oldRows() + " AS p ON " + reference.matches("o", "p") + " AND "
+                    + differs(parent.newRows(), "p", Sql.names(reference.key()));
+        }
+        statements.add(NEED + "o." + NUMBER + ", coalesce(" + needed + ", 0), 0, "
+                + literal("its parent in " + reference.parent().name() + " is gone or can't be restored")
+                + "\n  FROM " + child.oldRows() + " AS o" + join + "\n  WHERE "
+                + differs(child.newRows(), "o", reference.columns())
+                + "\n    AND (" + needed + " IS NOT NULL OR NOT o." + ORPHAN + " AND "
+                + reference.isDangling("o", "main") + ")");
+    }
+
+    /** A new row that loses its key needs each row that refers to it to be reversed. */
+    private void remainingChildren(Reference reference) {
+        ChangedTable child = plan.changeOf(reference.child());
+        ChangedTable parent = plan.changeOf(reference.parent());
+        if (parent == null
+                || (parent.diff().inserted == 0
+                        && (parent.diff().updated == 0 || parent.key().equals(reference.key())))) {
+            return;
+        }
+        index(parent.newRows(), reference.key());
+        statements.add(
+                NEED + "DISTINCT p." + NUMBER + ", " + (child == null ? "0" : "coalesce(n." + NUMBER + ", 0)") + ", 0, "
+                        + literal("rows in " + reference.child().name() + " refer to it")
+                        + "\n  FROM main." + reference.child().quoted() + " AS l CROSS JOIN " + parent.newRows()
+                        + " AS p ON " + reference.matches("l", "p")
+                        + (child == null
+                                ? ""
+                                : "\n  LEFT JOIN " + child.newRows() + " AS n ON " + Sql.sameKey(child.key(), "n", "l")
+                                        + " AND " + differs(child.oldRows(), "n", reference.columns()))
+                        + "\n  WHERE " + differs(parent.oldRows(), "p", Sql.names(reference.key())));
+    }
+
+    /** Returns the condition that a row's other version doesn't exist, or has different values in some columns. */
+    private static String differs(String otherVersions, String row, List<String> columns) {
+        return "NOT EXISTS(SELECT 1 FROM " + otherVersions + " AS v WHERE v." + NUMBER + " = " + row + "." + NUMBER
+                + " AND " + Sql.sameValues(columns, "v", row) + ")";
+    }
+
+    private void index(String table, List<KeyPart> key) {
+        String definition = table + "(" + Sql.list(key, part -> part.expression() + part.collation()) + ")";
+        if (indexes.add(definition)) {
+            statements.add("CREATE INDEX temp.\"undo index " + indexes.size() + "\" ON " + definition);
+        }
+    }
+
+    private static List<Integer> positions(List<KeyPart> key) {
+        return IntStream.range(0, key.size()).boxed().toList();
+    }
+}

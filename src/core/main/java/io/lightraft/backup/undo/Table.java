@@ -1,0 +1,71 @@
+package io.lightraft.backup.undo;
+
+import io.lightraft.sql.text.Token;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table's structure. The names of columns are in lower case and quoted, so they can be compared and used in SQL.
+ *
+ * @param rowid the name of its rowid, if that is not also one of its columns
+ * @param primaryKey empty if it has none
+ * @param uniqueKeys its unique indexes, including that of the primary key
+ * @param content the table that a {@link Kind#TEXT_INDEX} indexes, in lower case
+ * @param shadows the tables in which a virtual table keeps its data
+ */
+record Table(
+        String name,
+        Kind kind,
+        List<Column> columns,
+        @Nullable String rowid,
+        List<KeyPart> primaryKey,
+        List<UniqueKey> uniqueKeys,
+        List<ForeignKey> foreignKeys,
+        String content,
+        List<String> shadows) {
+
+    enum Kind {
+        ORDINARY,
+        /** A virtual table whose rows can be read and written. */
+        VIRTUAL,
+        /** A full-text index of another table, from which it can be rebuilt. */
+        TEXT_INDEX,
+        /** A virtual table whose rows can't be read back, such as a contentless full-text index. */
+        OPAQUE
+    }
+
+    /** A column, with its default as an expression. */
+    record Column(String name, String affinity, String defaultValue, boolean generated) {}
+
+    /**
+     * A column or expression of a key.
+     *
+     * @param collation a COLLATE clause; empty for a rowid
+     */
+    record KeyPart(String expression, String collation) {}
+
+    /** A unique index. Its condition is a WHERE clause, or empty. */
+    record UniqueKey(String index, List<KeyPart> parts, String condition) {}
+
+    /** A foreign key as declared. The parent's columns are empty if it refers to the primary key. */
+    record ForeignKey(List<String> columns, String parent, List<String> parentColumns) {}
+
+    String quoted() {
+        return Token.quoted(name);
+    }
+
+    boolean hasRows() {
+        return kind == Kind.ORDINARY || kind == Kind.VIRTUAL;
+    }
+
+    List<String> storedColumns() {
+        return columns.stream()
+                .filter(column -> !column.generated())
+                .map(Column::name)
+                .toList();
+    }
+
+    boolean has(String column) {
+        return columns.stream().anyMatch(each -> each.name().equals(column));
+    }
+}

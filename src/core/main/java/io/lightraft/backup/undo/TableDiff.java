@@ -1,0 +1,136 @@
+package io.lightraft.backup.undo;
+
+import io.lightraft.backup.dump.SqlLiterals;
+import io.lightraft.backup.undo.Table.KeyPart;
+import io.lightraft.sql.connection.Queries;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of one table that differ between the states before and after an entry. SQLite compares and sorts them. */
+final class TableDiff {
+
+    /** The names under which the connection has the two states. */
+    static final String BEFORE = "main";
+
+    static final String AFTER = "later";
+
+    /** The groups of rows. Both groups of updated rows are in the same order. */
+    enum Rows {
+        DELETED,
+        BEFORE_UPDATE,
+        AFTER_UPDATE,
+        INSERTED;
+
+        boolean isOld() {
+            return this == DELETED || this == BEFORE_UPDATE;
+        }
+    }
+
+    interface RowWriter {
+        void write(String literals) throws IOException;
+    }
+
+    final Table table;
+
+    /** What identifies a row: the primary key, or else the rowid. */
+    final List<KeyPart> key;
+
+    final long deleted;
+    final long updated;
+    final long inserted;
+
+    private final Connection connection;
+    private final List<String> states = new ArrayList<>();
+
+    /** Compares a table that exists in at least one of the states. */
+    TableDiff(Connection connection, Table table, boolean existsBefore, boolean existsAfter)
+            throws SQLException, IOException {
+        this.connection = connection;
+        this.table = table;
+        if (existsBefore) {
+            states.add(BEFORE);
+        }
+        if (existsAfter) {
+            states.add(AFTER);
+        }
+        key = chooseKey();
+        deleted = count(from(Rows.DELETED));
+        updated = count(from(Rows.BEFORE_UPDATE));
+        inserted = count(from(Rows.INSERTED));
+    }
+
+    long size() {
+        return deleted + updated + inserted;
+    }
+
+    /** SQLite allows NULLs in most primary keys, and such a key identifies no row. */
+    private List<KeyPart> chooseKey() throws SQLException, IOException {
+        boolean usable = !table.primaryKey().isEmpty();
+        for (String state : states) {
+            for (KeyPart part : table.rowid() == null ? List.<KeyPart>of() : table.primaryKey()) {
+                usable &= count(state + "." + table.quoted() + " WHERE " + part.expression() + " IS NULL") == 0;
+            }
+        }
+        if (usable) {
+            return table.primaryKey();
+        }
+        if (table.rowid() == null) {
+            throw UndoPlan.unsupported(table.name(), "has no primary key, and its columns hide the rowid");
+        }
+        return List.of(new KeyPart(table.rowid(), ""));
+    }
+
+    /** Returns what follows FROM to select a group of rows as {@code r}, or null if the group is empty anyway. */
+    private @Nullable String from(Rows rows) {
+        String own = rows.isOld() ? BEFORE : AFTER;
+        String other = rows.isOld() ? AFTER : BEFORE;
+        String selected = own + "." + table.quoted() + " AS r";
+        String counterpart = other + "." + table.quoted() + " AS c WHERE " + Sql.sameKey(key, "c", "r");
+        if (rows == Rows.BEFORE_UPDATE || rows == Rows.AFTER_UPDATE) {
+            return states.size() < 2
+                    ? null
+                    : selected + " CROSS JOIN " + counterpart + " AND NOT ("
+                            + Sql.sameValues(table.storedColumns(), "c", "r") + ")";
+        }
+        if (!states.contains(own)) {
+            return null;
+        }
+        return states.contains(other) ? selected + " WHERE NOT EXISTS(SELECT 1 FROM " + counterpart + ")" : selected;
+    }
+
+    private long count(@Nullable String from) throws SQLException {
+        return from == null
+                ? 0
+                : Queries.list(connection, "SELECT count(*) FROM " + from, row -> row.getLong(1))
+                        .get(0);
+    }
+
+    /** Writes the values of some expressions for each row {@code r} of a group, as a list of literals. */
+    void write(Rows rows, List<String> expressions, RowWriter writer) throws SQLException, IOException {
+        String from = from(rows);
+        long size = rows == Rows.DELETED ? deleted : rows == Rows.INSERTED ? inserted : updated;
+        if (size == 0) {
+            return;
+        }
+        try (PreparedStatement select = connection.prepareStatement(
+                        "SELECT " + Sql.list(expressions, SqlLiterals::asLiteral) + " FROM " + from + " ORDER BY "
+                                + Sql.list(key, part -> "r." + part.expression() + part.collation()));
+                ResultSet row = select.executeQuery()) {
+            while (row.next()) {
+                StringJoiner literals = new StringJoiner(",");
+                for (int i = 1; i <= expressions.size(); i++) {
+                    literals.add(new String(SqlLiterals.readable(row.getBytes(i)), StandardCharsets.UTF_8));
+                }
+                writer.write(literals.toString());
+            }
+        }
+    }
+}

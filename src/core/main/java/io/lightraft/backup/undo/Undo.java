@@ -1,0 +1,276 @@
+package io.lightraft.backup.undo;
+
+import io.lightraft.backup.restore.Restore;
+import io.lightraft.backup.restore.Target;
+import io.lightraft.backup.store.api.PlaceException;
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.apply.DatabaseCopies;
+import io.lightraft.sql.apply.DetachedState;
+import io.lightraft.sql.apply.EntryStatements;
+import io.lightraft.sql.apply.EntryStatements.Outcome;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.text.SqlHead;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the script that reverses one entry of a backup's log, or one statement of it. Not thread-safe. */
+public final class Undo {
+
+    /** Instead of a statement's number: all statements of the entry. */
+    public static final int WHOLE_ENTRY = 0;
+
+    private static final int MAX_LISTED_STATEMENTS = 20;
+    private static final long DEFAULT_TRANSACTION_BYTES = 256L << 20;
+
+    /** How many entries may come between a heavy write and the transaction that the leader makes of it. */
+    private static final int MAX_ENTRIES_UNTIL_RERUN = 10_000;
+
+    private final BackupLog log;
+    private final Path scratch;
+    private final Path before;
+    private final Path after;
+
+    /** Prepares to work in a directory with space for two copies of the database. */
+    public Undo(BackupLog log, Path scratch) {
+        this.log = log;
+        this.scratch = scratch;
+        before = scratch.resolve("before.sqlite");
+        after = scratch.resolve("after.sqlite");
+    }
+
+    /**
+     * Writes the script.
+     *
+     * @param statement the position of the statement in the entry, from 1, or {@link #WHOLE_ENTRY}
+     * @param except the tables to leave alone
+     * @return a summary for the user, in lines
+     * @throws IOException if the entry changed nothing, or can't be undone; nothing has been written then
+     */
+    public List<String> write(long index, int statement, List<String> except, OutputStream out) throws IOException {
+        try {
+            CommittedEntry entry = log.entry(index);
+            Schema newest = newestSchema(index);
+            Statements statements = new Statements(statement);
+            Outcome outcome = restoreStates(entry, statements);
+            if (outcome == Outcome.TOO_HEAVY && statement == WHOLE_ENTRY) {
+                entry = findRerun(entry);
+                log.remarks().add("Entry " + index + " was too heavy, and ran again as entry " + entry.index() + ".");
+                statements = new Statements(statement);
+                outcome = restoreStates(entry, statements);
+            }
+            statements.checkReversible(entry.index(), outcome);
+            if (statement != WHOLE_ENTRY) {
+                narrowStates(entry, statement);
+            }
+            return compare(entry, statements, newest, except, out);
+        } catch (SQLException e) {
+            throw new IOException("can't compare the states around entry " + index + ": " + SqlErrors.message(e), e);
+        }
+    }
+
+    private Outcome restoreStates(CommittedEntry entry, Statements statements) throws IOException {
+        log.restore(Target.index(entry.index() - 1), before);
+        try (DetachedState state = copyOfBefore()) {
+            return state.apply(entry, statements);
+        }
+    }
+
+    private void narrowStates(CommittedEntry entry, int statement) throws IOException {
+        try (DetachedState state = copyOfBefore()) {
+            state.applyFirst(entry, statement);
+        }
+        try (DetachedState state = DetachedState.open(before)) {
+            state.applyFirst(entry, statement - 1);
+        }
+    }
+
+    private DetachedState copyOfBefore() throws IOException {
+        DatabaseCopies.delete(after);
+        DatabaseCopies.checkDiskSpace(Files.size(before), scratch);
+        return DetachedState.open(Files.copy(before, after));
+    }
+
+    private CommittedEntry findRerun(CommittedEntry heavy) throws IOException {
+        Set<String> wanted = texts(BackupLog.command(heavy));
+        long last = Math.min(log.branch().lastIndex(), heavy.index() + MAX_ENTRIES_UNTIL_RERUN);
+        for (long index = heavy.index() + 1; index <= last && !wanted.isEmpty(); index++) {
+            CommittedEntry entry = log.entry(index);
+            if (BackupLog.command(entry) instanceof Command.Transaction rerun
+                    && texts(rerun).containsAll(wanted)) {
+                return entry;
+            }
+        }
+        throw nothingChanged(heavy.index(), Outcome.TOO_HEAVY);
+    }
+
+    private static Set<String> texts(Command command) {
+        Set<String> texts = new HashSet<>();
+        command.forEachStatement(statement -> texts.add(StatementText.whole(statement)));
+        return texts;
+    }
+
+    private static IOException nothingChanged(long index, Outcome outcome) {
+        String reason = switch (outcome) {
+            case TOO_HEAVY -> ": it was too heavy, and may have run again as a later entry";
+            case REPEATED -> ": it repeats an earlier write with the same idempotency key";
+            case ROLLED_BACK -> ": it failed and was rolled back";
+            case APPLIED, LOADED -> " that can be undone";
+        };
+        return new IOException(
+                "entry " + index + " changed nothing" + reason + ". Find the right index with backups --search");
+    }
+
+    /** Returns the backup's newest schema, or null if the entry and the log after it can't have changed the schema. */
+    private @Nullable Schema newestSchema(long index) throws IOException, SQLException {
+        try {
+            if (!mayChangeSchema(index)) {
+                return null;
+            }
+            log.restore(Target.NEWEST, after);
+            return Schema.read(after);
+        } catch (IOException e) {
+            PlaceException.throwIfTemporary(e);
+            log.remarks()
+                    .add("The script will fail if the schema has changed since the entry, because the newest state"
+                            + " can't be restored: " + e.getMessage());
+            return null;
+        } finally {
+            DatabaseCopies.delete(after);
+        }
+    }
+
+    private boolean mayChangeSchema(long first) throws IOException {
+        long last = log.branch().lastIndex();
+        if (log.branch().lastContiguousIndex(first) < last) {
+            return true;
+        }
+        Set<Boolean> changes = new HashSet<>();
+        for (long index = first; index <= last && !changes.contains(true); index++) {
+            Command command = BackupLog.command(log.entry(index));
+            changes.add(command instanceof Command.Assembled || command instanceof Command.Load);
+            command.forEachStatement(
+                    statement -> changes.add(SqlHead.of(statement.sql()).changesSchema()));
+        }
+        return changes.contains(true);
+    }
+
+    private List<String> compare(
+            CommittedEntry entry, Statements statements, @Nullable Schema newest, List<String> except, OutputStream out)
+            throws IOException, SQLException {
+        Schema later = Schema.read(after);
+        try (Connection connection = SqliteConnections.openCopy(before)) {
+            try (PreparedStatement attach = connection.prepareStatement("ATTACH ? AS " + TableDiff.AFTER)) {
+                attach.setString(1, after.toAbsolutePath().toUri() + "?immutable=1");
+                attach.execute();
+            }
+            UndoPlan plan =
+                    new UndoPlan(connection, Schema.read(before), later, newest == null ? later : newest, except);
+            if (plan.isEmpty() || entry.header() == null) {
+                log.remarks().addAll(plan.notes);
+                throw nothingChanged(entry.index(), Outcome.APPLIED);
+            }
+            List<String> summary = new ArrayList<>();
+            summary.add("Undo of entry " + entry.index() + " at "
+                    + Restore.time(entry.header().clockMillis()) + ":");
+            summary.addAll(statements.lines());
+            summary.addAll(describe(plan));
+            UndoScript script = new UndoScript(plan, out);
+            script.write(summary);
+            if (script.bytes() > DEFAULT_TRANSACTION_BYTES) {
+                summary.add(
+                        "The script has " + (script.bytes() >> 20)
+                                + " MiB. Raise transactionBytes above that, or undo a few tables at a time with --except, parents first.");
+            }
+            if (script.longestInsert() > ClusterLimits.DEFAULT.maxStatementBytes()) {
+                summary.add("One statement has " + script.longestInsert() + " bytes. Raise statementBytes above that.");
+            }
+            return summary;
+        }
+    }
+
+    private static List<String> describe(UndoPlan plan) {
+        List<String> lines = new ArrayList<>();
+        plan.toCreate.forEach(each -> lines.add("Recreates " + each.type() + " " + each.name() + "."));
+        plan.toDrop.forEach(each -> lines.add("Drops " + each.type() + " " + each.name() + "."));
+        for (ChangedTable table : plan.changed.values()) {
+            TableDiff diff = table.diff();
+            List<String> parts = new ArrayList<>();
+            if (diff.deleted > 0) {
+                parts.add(StatementText.rows(diff.deleted) + " to restore");
+            }
+            if (diff.updated > 0) {
+                parts.add(StatementText.rows(diff.updated) + " to change back");
+            }
+            if (diff.inserted > 0) {
+                parts.add(StatementText.rows(diff.inserted) + " to remove");
+            }
+            lines.add("Table " + table.table().name() + ": " + String.join(", ", parts) + ".");
+        }
+        plan.toRebuild.forEach(index -> lines.add("Rebuilds full-text index " + index.name() + "."));
+        lines.addAll(plan.notes);
+        return lines;
+    }
+
+    /** Collects the statements that are to be undone. */
+    private static final class Statements implements EntryStatements.Listener {
+
+        private final int wanted;
+        private final List<String> listed = new ArrayList<>();
+        private int count;
+        private boolean altersTable;
+
+        Statements(int wanted) {
+            this.wanted = wanted;
+        }
+
+        @Override
+        public void accept(Statement statement, @Nullable StatementResult result) {
+            if (++count != wanted && wanted != WHOLE_ENTRY) {
+                return;
+            }
+            altersTable |=
+                    SqlHead.of(statement.sql()).verb().equals("ALTER") && !(result instanceof StatementResult.Failed);
+            if (listed.size() < MAX_LISTED_STATEMENTS) {
+                listed.add("  " + count + ". " + StatementText.shortened(statement));
+            }
+        }
+
+        void checkReversible(long index, Outcome outcome) throws IOException {
+            if (outcome != Outcome.APPLIED && outcome != Outcome.LOADED) {
+                throw nothingChanged(index, outcome);
+            }
+            if (wanted > count) {
+                throw new IOException("entry " + index + " has no statement " + wanted + "; it has " + count);
+            }
+            if (altersTable) {
+                throw new IOException(
+                        "ALTER TABLE can't be undone. Choose another statement of the entry with --statement, or"
+                                + " get the earlier database with restore --index " + (index - 1)
+                                + " FILE, and copy from it");
+            }
+        }
+
+        List<String> lines() {
+            List<String> lines = new ArrayList<>(count == 0 ? List.of("  " + StatementText.LOAD) : listed);
+            if (wanted == WHOLE_ENTRY && count > 1) {
+                lines.add("All " + count + " statements of the entry are undone. To undo only one, add --statement N.");
+            }
+            return lines;
+        }
+    }
+}

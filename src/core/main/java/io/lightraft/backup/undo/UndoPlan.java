@@ -1,0 +1,236 @@
+package io.lightraft.backup.undo;
+
+import io.lightraft.backup.undo.Schema.Definition;
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.Token;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what an undo script has to do, from the states before and after the entry, and from the newest schema. */
+final class UndoPlan {
+
+    /** The newest schema in the backup. The script refuses to run if the part that it relies on is different. */
+    final Schema now;
+
+    /** The tables once the script has run, by their names in lower case. */
+    final Map<String, Table> tables;
+
+    /** The tables with rows to reverse, by their names in lower case. */
+    final Map<String, ChangedTable> changed = new LinkedHashMap<>();
+
+    /** The indexes, views and triggers that the entry created. */
+    final List<Definition> toDrop = new ArrayList<>();
+
+    /** What the entry dropped. */
+    final List<Definition> toCreate = new ArrayList<>();
+
+    final List<Table> toRebuild = new ArrayList<>();
+
+    /** The AUTOINCREMENT counters that the entry lowered or removed, by the names of their tables. */
+    final Map<String, Long> sequences = new LinkedHashMap<>();
+
+    final List<String> notes = new ArrayList<>();
+
+    private final Connection connection;
+    private final Schema before;
+    private final Schema after;
+    private final Set<String> excepted = new LinkedHashSet<>();
+    private long rows;
+
+    /**
+     * Compares the states.
+     *
+     * @param connection has both states, as {@link TableDiff} expects
+     * @param except the tables to leave alone
+     * @throws IOException if the entry can't be undone
+     */
+    UndoPlan(Connection connection, Schema before, Schema after, Schema now, List<String> except)
+            throws SQLException, IOException {
+        this.connection = connection;
+        this.before = before;
+        this.after = after;
+        this.now = now;
+        tables = new LinkedHashMap<>(now.tables());
+        Map<String, Table> compared = new LinkedHashMap<>(after.tables());
+        compared.putAll(before.tables());
+        for (String name : except) {
+            excepted.add(AsciiCase.lower(name));
+            if (compared.remove(AsciiCase.lower(name)) == null) {
+                throw new IOException("--except " + name + ": there was no such table at that entry");
+            }
+        }
+        compareDefinitions();
+        for (Table table : compared.values()) {
+            if (table.hasRows()) {
+                compareRows(table);
+            }
+        }
+        compareOtherVirtualTables(compared);
+        before.sequences().forEach((name, value) -> {
+            Table table = tables.get(name);
+            if (table != null
+                    && compared.containsKey(name)
+                    && value > after.sequences().getOrDefault(name, 0L)) {
+                sequences.put(table.name(), value);
+            }
+        });
+    }
+
+    /** Returns how many rows the entry changed. */
+    long rows() {
+        return rows;
+    }
+
+    boolean isEmpty() {
+        return rows == 0 && toDrop.isEmpty() && toCreate.isEmpty() && toRebuild.isEmpty() && sequences.isEmpty();
+    }
+
+    @Nullable
+    ChangedTable changeOf(Table table) {
+        return changed.get(AsciiCase.lower(table.name()));
+    }
+
+    /** Returns the foreign keys from and to the changed tables. */
+    List<Reference> references() {
+        return tables.values().stream()
+                .flatMap(table -> Reference.of(table, tables).stream())
+                .filter(reference -> changeOf(reference.child()) != null || changeOf(reference.parent()) != null)
+                .toList();
+    }
+
+    private void compareDefinitions() {
+        Map<String, Definition> result = new LinkedHashMap<>(now.definitions());
+        for (Definition created : onlyIn(after, before)) {
+            if (created.isTable()) {
+                notes.add(
+                        before.tables().containsKey(created.table())
+                                ? "The entry changed the definition of table " + created.name()
+                                        + ". Only its rows are reversed."
+                                : "The entry created table " + created.name()
+                                        + ". The script keeps the table; drop it yourself.");
+            } else if ((before.tables().containsKey(created.table())
+                            || !after.tables().containsKey(created.table()))
+                    && result.remove(created.id(), created)) {
+                toDrop.add(created);
+            }
+        }
+        for (Definition dropped : onlyIn(before, after)) {
+            Definition present = result.get(dropped.id());
+            if (dropped.isTable() && after.tables().containsKey(dropped.table())) {
+                continue;
+            }
+            boolean hasOwner = dropped.isTable()
+                    || dropped.type().equals("view")
+                    || result.containsKey("object " + dropped.table());
+            if (present == null && hasOwner) {
+                result.put(dropped.id(), dropped);
+                toCreate.add(dropped);
+                if (dropped.isTable()) {
+                    tables.put(dropped.table(), before.tables().get(dropped.table()));
+                }
+            } else if (!dropped.equals(present)) {
+                notes.add("The definition of " + dropped.type() + " " + dropped.name() + " is not restored, because "
+                        + (present == null ? "its table no longer exists." : "its name is in use again."));
+            }
+        }
+    }
+
+    private List<Definition> onlyIn(Schema one, Schema other) {
+        return one.definitions().values().stream()
+                .filter(each -> !excepted.contains(each.table())
+                        && !each.equals(other.definitions().get(each.id())))
+                .toList();
+    }
+
+    private void compareRows(Table table) throws SQLException, IOException {
+        String id = AsciiCase.lower(table.name());
+        Table later = after.tables().get(id);
+        if (later != null
+                && !(later.hasRows()
+                        && hasSameKey(table, later)
+                        && later.storedColumns().equals(table.storedColumns()))) {
+            throw unsupported(table.name(), "got different columns in that entry");
+        }
+        TableDiff diff = new TableDiff(connection, table, before.tables().containsKey(id), later != null);
+        if (diff.size() == 0) {
+            return;
+        }
+        Table current = tables.get(id);
+        if (current == null) {
+            throw unsupported(table.name(), "was dropped or renamed since. Undo that first");
+        }
+        if (current.kind() != table.kind() || !hasSameKey(table, current)) {
+            throw unsupported(table.name(), "has a different primary key now");
+        }
+        List<String> gone = table.storedColumns().stream()
+                .filter(column -> !current.has(column))
+                .toList();
+        if (!gone.isEmpty()) {
+            if (!current.storedColumns().stream().allMatch(table::has)) {
+                throw unsupported(
+                        table.name(),
+                        "no longer has column " + gone.get(0) + ". If it was renamed, rename it back first");
+            }
+            notes.add("Table " + table.name() + " has lost columns since, which are not restored: "
+                    + String.join(", ", gone) + ".");
+        }
+        List<Reference> references = before.tables().containsKey(id) ? Reference.of(table, before.tables()) : List.of();
+        changed.put(id, new ChangedTable(current, diff, references, rows + 1));
+        rows += diff.size();
+    }
+
+    private static boolean hasSameKey(Table one, Table other) {
+        return one.primaryKey().equals(other.primaryKey())
+                && (!one.primaryKey().isEmpty() || Objects.equals(one.rowid(), other.rowid()));
+    }
+
+    /** No trigger fires, so a full-text index that followed the entry has to be rebuilt, as has one that is newer. */
+    private void compareOtherVirtualTables(Map<String, Table> compared) throws SQLException, IOException {
+        for (Table table : compared.values()) {
+            if (table.kind() == Table.Kind.OPAQUE && hasChangedData(table)) {
+                throw unsupported(table.name(), "is a virtual table whose rows can't be read back");
+            }
+        }
+        for (Map.Entry<String, Table> each : tables.entrySet()) {
+            Table index = each.getValue();
+            Table then = compared.get(each.getKey());
+            if (index.kind() == Table.Kind.TEXT_INDEX
+                    && !excepted.contains(each.getKey())
+                    && (then == null ? changed.containsKey(index.content()) : hasChangedData(then))) {
+                toRebuild.add(index);
+            }
+        }
+    }
+
+    private boolean hasChangedData(Table virtual) throws SQLException {
+        Table earlier = before.tables().get(AsciiCase.lower(virtual.name()));
+        Table later = after.tables().get(AsciiCase.lower(virtual.name()));
+        if (earlier == null || later == null || !Set.copyOf(earlier.shadows()).equals(Set.copyOf(later.shadows()))) {
+            return earlier != null && !earlier.shadows().isEmpty();
+        }
+        for (String shadow : virtual.shadows()) {
+            String query =
+                    "SELECT EXISTS(SELECT * FROM %1$s.%3$s EXCEPT SELECT * FROM %2$s.%3$s) OR EXISTS(SELECT * FROM %2$s.%3$s EXCEPT SELECT * FROM %1$s.%3$s)"
+                            .formatted(TableDiff.BEFORE, TableDiff.AFTER, Token.quoted(shadow));
+            if (Queries.list(connection, query, row -> row.getBoolean(1)).get(0)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static IOException unsupported(String table, String problem) {
+        return new IOException(
+                "table " + table + " " + problem + ". To undo the rest of the entry, add --except " + table);
+    }
+}

@@ -1,0 +1,151 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.node.api.state.EntryHeader;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.EntryRunner.DecodedEntry;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the next entry of a {@link DetachedState} statement by statement, to show what each one did. */
+public final class EntryStatements {
+
+    /** What an entry as a whole did. */
+    public enum Outcome {
+        APPLIED,
+        /** It loaded a whole database. */
+        LOADED,
+        /** It changed nothing; the leader then ran its statements as a transaction, which is a later entry. */
+        TOO_HEAVY,
+        /** It changed nothing, because an earlier entry had the same idempotency key. */
+        REPEATED,
+        ROLLED_BACK
+    }
+
+    /** Receives an entry's statements in order, before its outcome is known. */
+    public interface Listener {
+        /** The result is null if the statement didn't run, or if its command has no result per statement. */
+        void accept(Statement statement, @Nullable StatementResult result);
+    }
+
+    private final SqliteStateMachine machine;
+    private final OpenDatabase database;
+
+    EntryStatements(SqliteStateMachine machine) {
+        this.machine = machine;
+        database = machine.database();
+    }
+
+    Outcome apply(CommittedEntry entry, Listener listener) throws SQLException {
+        Command command = decode(entry).command();
+        boolean repeated = command != null && isRepeated(command.key(), Objects.requireNonNull(entry.header()));
+        if (!repeated && command instanceof Command.Transaction transaction && isCurrent(transaction)) {
+            // Applying a transaction yields only its last result, so the others come from a trial run.
+            run(transaction, transaction.count(), listener);
+            database.writer().rollback();
+            database.reopen();
+        } else if (command != null && !(command instanceof Command.Write)) {
+            command.forEachStatement(statement -> listener.accept(statement, null));
+        }
+        List<StatementResult> results =
+                Objects.requireNonNullElse(machine.apply(List.of(entry)).get(0), List.of());
+        if (command instanceof Command.Write write) {
+            for (int i = 0; i < write.statements().size(); i++) {
+                listener.accept(write.statements().get(i), i < results.size() ? results.get(i) : null);
+            }
+        }
+        return repeated ? Outcome.REPEATED : outcome(command, results);
+    }
+
+    private static Outcome outcome(@Nullable Command command, List<StatementResult> results) {
+        if (results.contains(StatementRunner.TOO_HEAVY)) {
+            return Outcome.TOO_HEAVY;
+        }
+        boolean rolledBack = command instanceof Command.Transaction
+                ? results.contains(Replay.CONFLICT)
+                        || results.stream().allMatch(StatementResult.Failed.class::isInstance)
+                : results.stream().anyMatch(StatementResult.Failed.class::isInstance)
+                        && !(command instanceof Command.Write write && write.mode() != Command.Mode.ATOMIC);
+        if (rolledBack) {
+            return Outcome.ROLLED_BACK;
+        }
+        return command instanceof Command.Load ? Outcome.LOADED : Outcome.APPLIED;
+    }
+
+    /** Commits only the first statements of an entry. */
+    void applyFirst(CommittedEntry entry, int count) throws SQLException {
+        DecodedEntry work = decode(entry);
+        if (work.command() instanceof Command.Transaction transaction) {
+            run(transaction, count, (statement, result) -> {});
+        } else if (work.command() instanceof Command.Write write) {
+            run(new Command.Write(write.statements().subList(0, count), write.mode(), write.session(), null), work);
+        } else {
+            throw new SQLException("it is neither a write nor a transaction");
+        }
+        database.writer().commit();
+    }
+
+    private DecodedEntry decode(CommittedEntry entry) throws SQLException {
+        EntryRunner entries = new EntryRunner(database);
+        return entries.assemble(entries.work(entry));
+    }
+
+    private boolean isRepeated(@Nullable IdempotencyKey key, EntryHeader header) throws SQLException {
+        long clockMillis = database.keys().advance(database.state().logClockMillis(), header.clockMillis());
+        return key != null && database.keys().find(key, clockMillis) != null;
+    }
+
+    private boolean isCurrent(Command.Transaction transaction) {
+        return transaction.base() == database.state().lastSqlIndex();
+    }
+
+    private void run(Command.Transaction transaction, int count, Listener listener) throws SQLException {
+        begin(transaction);
+        database.executor().start(transaction.session(), database.state().lastInsertRowid());
+        Iterator<RecordedStatement> statements = transaction.statements().iterator();
+        try {
+            for (int i = 0; i < count; i++) {
+                RecordedStatement recorded = statements.next();
+                listener.accept(recorded.statement(), database.executor().repeat(recorded));
+            }
+        } catch (TransactionLost e) {
+            // Applying the entry finds the same, and reports a conflict.
+        }
+    }
+
+    private void run(Command.Write write, DecodedEntry work) throws SQLException {
+        EntryHeader header = Objects.requireNonNull(work.entry().header());
+        Map<Integer, StatementResult.Failed> lost = new HashMap<>();
+        while (true) {
+            begin(write);
+            try {
+                if (database.executor()
+                        .execute(write, work.heads(), header, database.state(), lost)
+                        .ran()) {
+                    return;
+                }
+                throw new SQLException("the statement can't be run apart from the rest of its entry");
+            } catch (TransactionLost e) {
+                database.writer().rollback();
+                lost.put(e.statement, e.failure);
+            }
+        }
+    }
+
+    private void begin(Command command) throws SQLException {
+        Settings own = command.session().settings();
+        database.writer().settings().use(own != null ? own : database.limits().settings());
+        database.writer().begin();
+    }
+}
