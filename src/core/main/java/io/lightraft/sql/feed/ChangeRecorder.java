@@ -87,7 +87,7 @@ public final class ChangeRecorder implements AutoCloseable {
         }
         schema.refresh();
         capture.beforeStatement(schema.mentionsReplace() || AsciiCase.contains(sql, "replace"));
-        if (DEFINITIONS.contains(head.verb())) {
+        if (DEFINITIONS.contains(head.verb()) || head.isSchemaTable()) {
             schema.invalidate();
         }
         // They would block DROP COLUMN, and follow a renamed table. DROP TABLE needs them, as its cascades are changes.

@@ -119,6 +119,9 @@ final class RowCapture extends Function {
             save(watch.id, table, reported);
         }
         if (mayReplace && (event == Event.INSERTING || event == Event.UPDATING)) {
+            for (int index : table.unpredictable) {
+                watch.needsReset |= reported.get(index) == null;
+            }
             for (WatchedTable.ConflictQuery query : table.conflicts) {
                 List<@Nullable Object> identity = findConflict(query);
                 if (identity != null) {

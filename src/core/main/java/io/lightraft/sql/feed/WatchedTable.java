@@ -9,6 +9,7 @@ import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -44,6 +45,8 @@ final class WatchedTable {
     final List<String> reported = new ArrayList<>();
 
     final List<ConflictQuery> conflicts = new ArrayList<>();
+    /** The indexes in {@link #reported} where a NULL stands for a default that can't be known beforehand. */
+    final Set<Integer> unpredictable = new HashSet<>();
     /** Whether an UPDATE OR REPLACE may store a default in the key, which a BEFORE trigger doesn't see. */
     final boolean keyHasDefault;
     /** Whether its rows can't be listed, for example because its columns have taken all names of the rowid. */
@@ -158,19 +161,27 @@ final class WatchedTable {
             if (!reported.contains(Token.quoted(needed.name()))) {
                 reported.add(Token.quoted(needed.name()));
             }
+            if (needed.nullReplacement() != null && (column.generated() || constant(needed) == null)) {
+                unpredictable.add(reported.indexOf(Token.quoted(needed.name())));
+            }
         }
         String value = RawStatements.parameter(arguments.size());
         arguments.add(reported.indexOf(Token.quoted(column.name())));
-        String replacement = column.nullReplacement();
-        // The query must not draw from the entry's random numbers.
-        return replacement == null || AsciiCase.contains(replacement, "random")
-                ? value
-                : "coalesce(" + value + ", " + expression(replacement) + ")";
+        String replacement = constant(column);
+        return replacement == null ? value : "coalesce(" + value + ", " + replacement + ")";
     }
 
-    /** Returns a default as an expression. A default that is a name means that text. */
-    private static String expression(String fallback) {
-        List<Token> tokens = SqlLexer.tokens(fallback);
+    /**
+     * Returns the SQL for the default that replaces a NULL. Returns null if there is none, or if it may call a function:
+     * that could draw from the entry's random numbers.
+     */
+    private static @Nullable String constant(Column column) {
+        String fallback = column.nullReplacement();
+        List<Token> tokens = SqlLexer.tokens(fallback == null ? "" : fallback);
+        if (fallback == null || tokens.stream().anyMatch(token -> token.isOther('('))) {
+            return null;
+        }
+        // A default that is a name means that text.
         return tokens.size() == 1 && tokens.get(0).isName() && !CONSTANTS.contains(AsciiCase.lower(fallback))
                 ? "'" + tokens.get(0).text().replace("'", "''") + "'"
                 : fallback + "\n"; // it may end with a comment

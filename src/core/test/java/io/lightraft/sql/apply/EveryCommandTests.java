@@ -10,20 +10,16 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,13 +61,7 @@ class EveryCommandTests {
         try (Connection other = DriverManager.getConnection("jdbc:sqlite:" + file)) {
             other.createStatement().execute("CREATE TABLE loaded(a)");
         }
-        byte[] bytes = Files.readAllBytes(file);
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (DeflaterOutputStream out = new DeflaterOutputStream(packed)) {
-            out.write(bytes);
-        }
-        byte[] sha256 = MessageDigest.getInstance("SHA-256").digest(bytes);
-        return new Command.Load(true, bytes.length, sha256, () -> new ByteArrayInputStream(packed.toByteArray()));
+        return Log.load(file);
     }
 
     private static byte[] encode(Command command) throws IOException {

@@ -11,12 +11,19 @@ import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.table.RunningHash;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -25,6 +32,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.zip.DeflaterOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds committed entries for tests, numbered consecutively after a given index. */
@@ -43,7 +51,16 @@ public final class Log {
     }
 
     public CommittedEntry entry(Command command) {
-        return entry(CommandCodec.encode(command));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(CommandCodec.encode(command));
+        if (command instanceof Command.Load load) {
+            try {
+                load.packedFile().get().transferTo(bytes);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return entry(bytes.toByteArray());
     }
 
     public CommittedEntry entry(byte[] command) {
@@ -79,6 +96,17 @@ public final class Log {
         };
         return new CommittedEntry(
                 entry.index(), entry.term(), entry.header(), entry.command(), entry.confState(), members);
+    }
+
+    /** Returns a command that replaces the database by a SQLite file. */
+    static Command.Load load(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (DeflaterOutputStream out = new DeflaterOutputStream(packed)) {
+            out.write(bytes);
+        }
+        return new Command.Load(
+                true, bytes.length, Sha256.begin().digest(bytes), () -> new ByteArrayInputStream(packed.toByteArray()));
     }
 
     static Command.Write command(boolean atomic, String... statements) {

@@ -86,6 +86,7 @@ class StateFormatTests {
     private final Golden golden = Golden.of("state-2.txt");
     private final Golden third = Golden.of("state-3.txt");
     private final Golden fourth = Golden.of("state-4.txt");
+    private final Golden fifth = Golden.of("state-5.txt");
 
     @Test
     void theFormatIsWhatItWas() throws Exception {
@@ -101,6 +102,7 @@ class StateFormatTests {
         }
         now.remove(REGISTRY); // new in format 3
         now.keySet().removeAll(fourth.names());
+        now.keySet().removeAll(fifth.names());
         golden.assertEqual(now);
     }
 
@@ -139,8 +141,23 @@ class StateFormatTests {
     @Test
     void format5IsWhatItWas() throws Exception {
         Command raise = new Command.RaiseRules(5, "3.55.0.0 amd64");
-        Golden fifth = Golden.of("state-5.txt");
-        fifth.assertEqual(Map.of("raise-rules", Golden.hex(CommandCodec.encode(raise))));
+        try (SqliteStateMachine machine = open()) {
+            Map<String, String> now = tables(machine);
+            now.keySet().retainAll(fifth.names());
+            now.put("raise-rules", Golden.hex(CommandCodec.encode(raise)));
+            Log.run(
+                    machine,
+                    "CREATE TABLE t(a, b, c, d, e, f)",
+                    "PRAGMA watch = 't'",
+                    "INSERT INTO t VALUES(NULL, 1 << 40, 0.5, 'é', x'07', zeroblob(400000))");
+            now.put(
+                    "changed-row",
+                    machine.database()
+                            .writer()
+                            .jdbc()
+                            .queryForObject("SELECT lower(hex(max(new_row))) FROM _lightraft_changes", String.class));
+            fifth.assertEqual(now);
+        }
         assertThat(CommandCodec.decode(ByteBuffer.wrap(fifth.bytes("raise-rules"))))
                 .isEqualTo(raise);
     }
@@ -210,12 +227,12 @@ class StateFormatTests {
             assertThat(machine.registry()).isEqualTo(Map.of("user/ann", "{}"));
             try (SqliteStateMachine made =
                     SqliteStateMachine.open(directory.resolve("made.sqlite"), ClusterLimits.DEFAULT)) {
-                machine.apply(List.of(log.entry(new Command.RaiseRules(4))));
+                machine.apply(List.of(log.entry(new Command.RaiseRules(5))));
                 assertThat(tables(machine)).containsAllEntriesOf(tables(made));
             }
         }
         try (SqliteStateMachine again = open()) {
-            assertThat(again.rules().inForce().getAsInt()).isEqualTo(4);
+            assertThat(again.rules().inForce().getAsInt()).isEqualTo(5);
         }
     }
 
@@ -237,6 +254,8 @@ class StateFormatTests {
             machine.apply(List.of(log.entry(new Command.RaiseRules(4))));
             machine.apply(List.of(log.entry(new Command.RaiseRules(3)))); // arrives late, from an earlier leader
             assertThat(machine.rules().inForce().getAsInt()).isEqualTo(4);
+            assertThat(tables(machine).keySet()).doesNotContainAnyElementsOf(fifth.names());
+            machine.apply(List.of(log.entry(new Command.RaiseRules(5))));
             assertThat(tables(machine)).containsAllEntriesOf(tables(made));
         }
     }
