@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The bean of the continuous backup, if {@code lightraft.toml} has a block {@code [backup]}. */
+/** The bean of the continuous backup, if one is configured. */
 @Configuration(proxyBeanMethods = false)
 class BackupConfiguration {
 
@@ -44,7 +44,7 @@ class BackupConfiguration {
         }
         if (config.keyFile() == null) {
             log.info(
-                    "[backup] has no keyFile: the backup is not encrypted, so anyone who can read {} can read all"
+                    "the backup has no key file and is not encrypted, so anyone who can read {} can read all"
                             + " data and the password hashes",
                     config.to());
         }

@@ -8,7 +8,6 @@ import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
 import io.lightraft.app.meter.TransactionMeters;
 import io.lightraft.app.meter.TransportMeters;
-import io.lightraft.backup.save.BackupStatus;
 import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.common.Disks;
 import io.lightraft.node.Replica;
@@ -18,6 +17,7 @@ import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.server.admin.AdminConfiguration;
 import io.lightraft.server.http.actuator.ActuatorConfiguration;
+import io.lightraft.server.http.actuator.BackupHealth;
 import io.lightraft.server.http.actuator.ReadersHealth;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
@@ -74,21 +74,12 @@ class ManagementConfiguration {
 
     @Bean
     MeterBinder backupMeters(@Nullable ContinuousBackup backup) {
-        return backup == null ? registry -> {} : new BackupMeters(backup);
+        return backup == null ? registry -> {} : new BackupMeters(() -> backup);
     }
 
-    /** {@code backup} in /actuator/health. Never DOWN, because the node works just as well without a backup. */
     @Bean
     HealthIndicator backupHealthIndicator(@Nullable ContinuousBackup backup) {
-        return () -> {
-            BackupStatus status = backup == null ? null : backup.status();
-            Health.Builder health = Health.up();
-            if (status != null) {
-                health.withDetail("unsavedSeconds", status.unsavedSeconds());
-                health.withDetails(status.alarms());
-            }
-            return health.build();
-        };
+        return new BackupHealth(() -> backup);
     }
 
     @Bean

@@ -3,7 +3,6 @@ package io.lightraft.cli;
 import io.lightraft.cli.backup.BackupsCommand;
 import io.lightraft.cli.backup.RestoreCommand;
 import io.lightraft.cli.backup.UndoCommand;
-import io.lightraft.cli.backup.UploadCopyCommand;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.Subcommand;
 import io.lightraft.cli.offline.RecoverCommand;
@@ -44,8 +43,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             UndoCommand.class,
             RecoverCommand.class,
             SkipCommand.class,
-            TrainingRun.class,
-            UploadCopyCommand.class
+            TrainingRun.class
         })
 public final class Commands {
 

@@ -26,7 +26,7 @@ class CommandsTests {
         assertThat(output.getErr()).isEmpty();
         assertThat(Commands.help("-h"))
                 .contains("--node.index=N", "  " + command + " ")
-                .doesNotContain("upload-copy");
+                .doesNotContain("  train ");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.lightraft.embedded;
 
 import static java.util.Objects.requireNonNull;
 
+import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.common.NodeId;
 import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.api.Member;
@@ -35,7 +36,8 @@ public final class EmbeddedAdmin {
         REMOVE,
         LEAD,
         TRANSACTIONS,
-        ROLLBACK
+        ROLLBACK,
+        COPY
     }
 
     private record Call(
@@ -110,6 +112,11 @@ public final class EmbeddedAdmin {
         return run(Kind.ROLLBACK, null, id, timeout);
     }
 
+    /** Has the continuous backup make and verify a database copy soon. */
+    public void askForCopy(Duration timeout) {
+        run(Kind.COPY, null, null, timeout);
+    }
+
     private @Nullable Object run(Kind kind, @Nullable NodeId nodeId, @Nullable UUID transaction, Duration timeout) {
         ReplicaStatus status = node.status();
         HttpTransport transport = node.part(HttpTransport.class);
@@ -168,6 +175,15 @@ public final class EmbeddedAdmin {
                 case LEAD -> admin.transferLeadership(requireNonNull(call.nodeId), timeout);
                 case TRANSACTIONS -> admin.transactions();
                 case ROLLBACK -> admin.rollBack(requireNonNull(call.transaction));
+                case COPY -> {
+                    ContinuousBackup backup = node.part(ContinuousBackup.class);
+                    if (backup == null) {
+                        throw new ReplicaException.Rejected(
+                                "the leader has no continuous backup. Set lightraft.backup.to on all instances.");
+                    }
+                    backup.askForCopy();
+                    yield null;
+                }
             };
             return new Answer(null, false, result);
         } catch (RuntimeException e) {

@@ -1,6 +1,7 @@
 package io.lightraft.embedded;
 
 import io.lightraft.app.NodeOptions.Port;
+import io.lightraft.app.config.BackupConfig;
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.DriverConfig;
 import io.lightraft.app.config.HttpConfig;
@@ -10,8 +11,10 @@ import io.lightraft.app.config.RaftTimings;
 import io.lightraft.app.config.SecurityConfig;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.app.start.ThisMachine;
+import io.lightraft.backup.store.Places;
 import io.lightraft.common.HostPort;
 import io.lightraft.common.HowTo;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -19,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * Turns an application's properties into the configuration of its node. Every mistake in them is a {@link
@@ -77,8 +81,44 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
                 HttpConfig.DEFAULT,
                 new SecurityConfig(
                         null, text(properties.secretFile()), false, null, text(properties.adminPasswordFile()), false),
-                null);
+                backup(properties.backup()));
         return new EmbeddedCluster(config, nodes.get(own), ports(properties, alone));
+    }
+
+    private static @Nullable BackupConfig backup(LightraftProperties.@Nullable Backup backup) {
+        if (backup == null) {
+            return null;
+        }
+        if (backup.to() == null) {
+            throw new StartupException(
+                    "lightraft.backup.to is not set, but other lightraft.backup properties are. Set it"
+                            + " to a folder or s3://BUCKET/PREFIX, or to an empty value for no backup");
+        }
+        if (backup.to().isBlank()) {
+            return null;
+        }
+        checkRange("lightraft.backup.interval-seconds", backup.intervalSeconds(), 1, BackupConfig.MAX_INTERVAL_SECONDS);
+        checkRange("lightraft.backup.keep-days", backup.keepDays(), 0, BackupConfig.MAX_KEEP_DAYS);
+        BackupConfig config = new BackupConfig(
+                backup.to(),
+                StringUtils.hasText(backup.endpoint()) ? backup.endpoint() : null,
+                StringUtils.hasText(backup.region()) ? backup.region() : null,
+                backup.intervalSeconds(),
+                backup.keepDays(),
+                text(backup.keyFile()),
+                backup.instanceRole());
+        try {
+            Places.openLate(config.place()).close(); // checks the settings, and that S3 has its libraries
+        } catch (IOException e) {
+            throw new StartupException("lightraft.backup can't be used: " + e.getMessage());
+        }
+        return config;
+    }
+
+    private static void checkRange(String name, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw new StartupException(name + " is " + value + ", but must be between " + min + " and " + max);
+        }
     }
 
     private static Set<Port> ports(LightraftProperties properties, boolean alone) {

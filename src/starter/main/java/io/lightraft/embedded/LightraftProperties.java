@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
@@ -27,6 +28,7 @@ import org.springframework.util.unit.DataSize;
  * @param upgradeAfter how long all nodes must have known a release's new rules before they come into force; from then
  *     on the previous release can't read the data
  * @param jdbc properties of the driver, such as {@code level}
+ * @param backup the continuous backup; null for none
  */
 @ConfigurationProperties("lightraft")
 public record LightraftProperties(
@@ -40,13 +42,63 @@ public record LightraftProperties(
         @DefaultValue("60s") Duration startTimeout,
         @Nullable DataSize memory,
         @DefaultValue("7d") Duration upgradeAfter,
-        @DefaultValue Map<String, String> jdbc) {
+        @DefaultValue Map<String, String> jdbc,
+        @Nullable Backup backup) {
+
+    /**
+     * The {@code lightraft.backup.*} properties. They match the keys of {@code [backup]} in {@code lightraft.toml}.
+     *
+     * @param to a folder, or {@code s3://BUCKET/PREFIX}; empty turns the backup off
+     * @param intervalSeconds the time between saves, and so how much may be missing if all machines are lost
+     * @param keepDays how far back a point-in-time restore is possible; 0 means forever
+     * @param keyFile the file with the encryption key; null for no encryption
+     * @param endpoint the address of an S3-compatible store that is not Amazon's
+     * @param region the bucket's region
+     * @param instanceRole whether the instance metadata service may be asked for credentials
+     */
+    public record Backup(
+            @Nullable String to,
+            @DefaultValue("10") int intervalSeconds,
+            @DefaultValue("30") int keepDays,
+            @Nullable Path keyFile,
+            @Nullable String endpoint,
+            @Nullable String region,
+            boolean instanceRole) {}
 
     private static final int HEAP_SHARE = 4;
 
+    @ConstructorBinding
     public LightraftProperties {
         nodes = List.copyOf(nodes);
         jdbc = Map.copyOf(jdbc);
+    }
+
+    /** Creates properties without a backup. */
+    public LightraftProperties(
+            Path directory,
+            List<String> nodes,
+            @Nullable String node,
+            @Nullable Path secretFile,
+            @Nullable Integer httpPort,
+            @Nullable Integer ncPort,
+            @Nullable Path adminPasswordFile,
+            Duration startTimeout,
+            @Nullable DataSize memory,
+            Duration upgradeAfter,
+            Map<String, String> jdbc) {
+        this(
+                directory,
+                nodes,
+                node,
+                secretFile,
+                httpPort,
+                ncPort,
+                adminPasswordFile,
+                startTimeout,
+                memory,
+                upgradeAfter,
+                jdbc,
+                null);
     }
 
     /** Returns the properties of a single node that keeps its data in this directory and opens no port. */
@@ -63,6 +115,23 @@ public record LightraftProperties(
                 null,
                 Duration.ofDays(7),
                 Map.of());
+    }
+
+    /** Returns these properties with a continuous backup. */
+    public LightraftProperties withBackup(Backup newBackup) {
+        return new LightraftProperties(
+                directory,
+                nodes,
+                node,
+                secretFile,
+                httpPort,
+                ncPort,
+                adminPasswordFile,
+                startTimeout,
+                memory,
+                upgradeAfter,
+                jdbc,
+                newBackup);
     }
 
     long memoryBytes() {

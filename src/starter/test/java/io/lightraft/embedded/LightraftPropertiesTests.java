@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.app.NodeOptions.Port;
+import io.lightraft.app.config.BackupConfig;
 import io.lightraft.app.config.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,10 +90,39 @@ class LightraftPropertiesTests {
                 .forEach(property -> described.add(property.get("name").asString()));
 
         List<String> known = new ArrayList<>(List.of("lightraft.enabled", "lightraft.jdbc.begin"));
-        Arrays.stream(LightraftProperties.class.getRecordComponents())
-                .map(component ->
-                        component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT))
-                .forEach(name -> known.add("lightraft." + name));
+        known.addAll(names("lightraft.", LightraftProperties.class));
+        known.addAll(names("lightraft.backup.", LightraftProperties.Backup.class));
+        known.remove("lightraft.backup");
         assertThat(described).containsExactlyInAnyOrderElementsOf(known);
+    }
+
+    private static List<String> names(String prefix, Class<?> record) {
+        return Arrays.stream(record.getRecordComponents())
+                .map(component -> prefix
+                        + component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    @Test
+    void theBackupHasTheServersKeysAndDefaults() {
+        assertThat(names("", LightraftProperties.Backup.class))
+                .containsExactlyInAnyOrderElementsOf(names("", BackupConfig.class));
+        assertThat(cluster(Map.of("lightraft.backup.to", "b", "lightraft.backup.key-file", ""))
+                        .config()
+                        .backup())
+                .isEqualTo(new BackupConfig("b", null, null, 10, 30, null, false));
+        assertThat(cluster(Map.of("lightraft.backup.to", "", "lightraft.backup.key-file", "k"))
+                        .config()
+                        .backup())
+                .isNull();
+    }
+
+    @Test
+    void refusesAnInvalidBackup() {
+        assertRefused("lightraft.backup.to is not set", Map.of("lightraft.backup.key-file", "k"));
+        assertRefused("unsupported backup location", Map.of("lightraft.backup.to", "ftp://b"));
+        assertRefused(
+                "interval-seconds is 0", Map.of("lightraft.backup.to", "b", "lightraft.backup.interval-seconds", "0"));
+        assertRefused("keep-days is -1", Map.of("lightraft.backup.to", "b", "lightraft.backup.keep-days", "-1"));
     }
 }

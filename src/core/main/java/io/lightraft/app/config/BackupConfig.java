@@ -19,10 +19,13 @@ public record BackupConfig(
         String to,
         @Nullable String endpoint,
         @Nullable String region,
-        @Range(max = 86_400) int intervalSeconds,
-        @Range(min = 0, max = 36_500) int keepDays,
+        @Range(max = BackupConfig.MAX_INTERVAL_SECONDS) int intervalSeconds,
+        @Range(min = 0, max = BackupConfig.MAX_KEEP_DAYS) int keepDays,
         @Nullable String keyFile,
         boolean instanceRole) {
+
+    public static final int MAX_INTERVAL_SECONDS = 86_400;
+    public static final int MAX_KEEP_DAYS = 36_500;
 
     static final BackupConfig DEFAULT = new BackupConfig("", null, null, 10, 30, null, false);
 

@@ -7,14 +7,17 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Metrics of the continuous backup: how far behind it is, and its problems. The leader has values; other nodes have
  * them only when no leader reports to them.
+ *
+ * @param backup supplies null while the node is not running
  */
-public record BackupMeters(ContinuousBackup backup) implements MeterBinder {
+public record BackupMeters(Supplier<@Nullable ContinuousBackup> backup) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
@@ -34,7 +37,7 @@ public record BackupMeters(ContinuousBackup backup) implements MeterBinder {
                 registry,
                 "lightraft.backup.problems",
                 null,
-                "Number of backup problems; GET /admin/backup describes them",
+                "Number of backup problems; the health endpoint describes them",
                 status -> status.problems().size());
     }
 
@@ -45,7 +48,8 @@ public record BackupMeters(ContinuousBackup backup) implements MeterBinder {
             String description,
             ToDoubleFunction<BackupStatus> value) {
         Gauge.builder(name, () -> {
-                    BackupStatus status = backup.shouldRaiseAlarms() ? backup.status() : null;
+                    ContinuousBackup running = backup.get();
+                    BackupStatus status = running != null && running.shouldRaiseAlarms() ? running.status() : null;
                     return status == null ? Double.NaN : value.applyAsDouble(status);
                 })
                 .baseUnit(unit)

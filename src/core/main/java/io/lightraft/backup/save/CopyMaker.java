@@ -54,6 +54,7 @@ final class CopyMaker implements AutoCloseable {
 
     private volatile @Nullable CopyReport latest;
     private volatile @Nullable Process process;
+    private volatile boolean hasChildStarted;
 
     /** The last output line of the child process that wasn't a report. It may say why the process ended. */
     private volatile String lastOutput = "";
@@ -140,28 +141,48 @@ final class CopyMaker implements AutoCloseable {
             note(report().failed("the test restore was skipped: not enough free memory on this machine"));
             return;
         }
-        lastOutput = "";
-        Process started = CopyProcess.start(CopyProcess.command(heapMib, settings, origin, folder, file, clockMillis));
-        process = started;
-        if (closed.getCount() == 0) {
-            started.destroy();
+        CopyProcess.Job job = new CopyProcess.Job(settings, origin, folder, file, clockMillis);
+        runChild(heapMib, job);
+        if (!hasChildStarted && closed.getCount() > 0) { // as in a WAR file, whose classes aren't on the class path
+            logger.info(
+                    "uploading and verifying the database copy in this process, as a child process can't: {}",
+                    lastOutput);
+            CopyProcess.run(job, place, this::processSaid);
         }
-        CopyProcess.follow(started, this::processSaid);
-        process = null;
         CopyReport end = report();
         if (end.provenMillis() == 0 && end.failure() == null && end.doubt() == null) {
             note(end.failed("the process that uploads and verifies the database copy exited early: " + lastOutput));
         }
     }
 
+    private void runChild(long heapMib, CopyProcess.Job job) throws IOException {
+        lastOutput = "";
+        hasChildStarted = false;
+        Process started;
+        try {
+            started = CopyProcess.start(heapMib, job);
+        } catch (IOException e) {
+            lastOutput = String.valueOf(e.getMessage());
+            return;
+        }
+        process = started;
+        if (closed.getCount() == 0) {
+            started.destroy();
+        }
+        CopyProcess.follow(started, this::processSaid);
+        process = null;
+    }
+
     private void processSaid(String line) {
-        if (line.startsWith(CopyProcess.STORED)) {
+        if (line.equals(CopyProcess.STARTED)) {
+            hasChildStarted = true;
+        } else if (line.startsWith(CopyProcess.STORED)) {
             List<String> words = List.of(line.split(" "));
             note(report().stored(Long.parseLong(words.get(1)), Long.parseLong(words.get(2))));
             logger.info("backed up a database copy at index {}", words.get(1));
         } else if (line.startsWith(CopyProcess.PROVEN)) {
             note(report().proven(Long.parseLong(line.split(" ")[1])));
-        } else if (line.startsWith(CopyProcess.FAILED)) {
+        } else if (line.startsWith(CopyProcess.FAILED) && hasChildStarted) {
             note(report().failed(line.substring(CopyProcess.FAILED.length())));
         } else {
             lastOutput = line;

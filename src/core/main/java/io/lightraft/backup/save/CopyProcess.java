@@ -1,42 +1,52 @@
 package io.lightraft.backup.save;
 
 import io.lightraft.backup.archive.BackupOrigin;
+import io.lightraft.backup.archive.CopyName;
+import io.lightraft.backup.store.Places;
+import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceSettings;
+import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.Disks;
+import io.lightraft.sql.apply.DatabaseCopies;
+import io.lightraft.sql.connection.NativeLibrary;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs {@link CopyUpload} in a child process with low priority, because Java's thread priorities have no effect on
- * Linux. The child is this same program, run with the command {@link #COMMAND}.
+ * Linux. The child runs {@link #main} on this program's class path, be it the server or an application.
  */
 public final class CopyProcess {
 
-    public static final String COMMAND = "upload-copy";
-
-    public static final String CLUSTER = "--cluster";
-    public static final String LINEAGE = "--lineage";
-
     /**
-     * The option that gives the timestamp of the last write in the copy, in milliseconds. Without it there is no copy
-     * to store, and only a trial restore is run.
+     * What the child is to do. It gets this as a line of JSON on stdin.
+     *
+     * @param clockMillis the timestamp of the last write in the file; 0 if there is no file and only the trial is
+     *     wanted
      */
-    public static final String CLOCK = "--clock";
+    record Job(PlaceSettings settings, BackupOrigin origin, String folder, Path file, long clockMillis) {}
 
-    /** Output lines that start with this, {@link #PROVEN} or {@link #FAILED} are reports. All others are noise. */
-    public static final String STORED = "stored ";
+    /** Output lines that start with one of these four are reports. All others are noise. */
+    static final String STARTED = "lightraft-copy started";
 
-    public static final String PROVEN = "proven ";
-    public static final String FAILED = "failed ";
+    static final String STORED = "stored ";
+    static final String PROVEN = "proven ";
+    static final String FAILED = "failed ";
 
-    private static final String MAIN = "io.lightraft.Lightraft";
+    private static final String MAIN = CopyProcess.class.getName();
+
+    /** The child must not load an application's logging configuration, or it would write to the same files. */
+    private static final String NO_LOGGING = "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider";
 
     /** The main class of packaged Spring Boot jars. It can start {@link #MAIN} from an application's jar, too. */
     private static final String LAUNCHER = "org.springframework.boot.loader.launch.PropertiesLauncher";
@@ -60,45 +70,19 @@ public final class CopyProcess {
         return heap < MIN_MIB ? 0 : heap;
     }
 
-    /**
-     * Builds the command line of the child process.
-     *
-     * @param clockMillis the timestamp of the last write in the file; 0 if there is no file and only the trial is
-     *     wanted
-     */
-    static List<String> command(
-            long heapMib, PlaceSettings settings, BackupOrigin origin, String folder, Path file, long clockMillis) {
+    private static List<String> command(long heapMib) {
         List<String> command = new ArrayList<>(List.of(
-                "nice",
-                "-n",
-                "19",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heapMib + "m",
                 "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
+                "--enable-native-access=ALL-UNNAMED"));
+        command.addAll(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        command.addAll(List.of(
+                NO_LOGGING,
                 "-Dloader.main=" + MAIN,
                 "-cp",
                 System.getProperty("java.class.path"),
-                isPackaged() ? LAUNCHER : MAIN,
-                COMMAND,
-                file.toString(),
-                folder,
-                settings.to(),
-                CLUSTER + "=" + origin.cluster(),
-                LINEAGE + "=" + origin.lineage()));
-        command.addAll(
-                command.indexOf("-Dloader.main=" + MAIN),
-                inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
-        add(command, CLOCK, clockMillis > 0 ? Long.toString(clockMillis) : null);
-        add(command, "--endpoint", settings.endpoint());
-        add(command, "--region", settings.region());
-        add(
-                command,
-                "--key-file",
-                settings.keyFile() == null ? null : settings.keyFile().toString());
-        if (settings.instanceRole()) {
-            command.add("--instance-role");
-        }
+                isPackaged() ? LAUNCHER : MAIN));
         return command;
     }
 
@@ -112,13 +96,6 @@ public final class CopyProcess {
                 .toList();
     }
 
-    private static void add(List<String> command, String option, @Nullable String value) {
-        if (value != null) {
-            command.add(option);
-            command.add(value);
-        }
-    }
-
     private static boolean isPackaged() {
         try {
             Class.forName(LAUNCHER, false, ClassLoader.getSystemClassLoader());
@@ -129,18 +106,25 @@ public final class CopyProcess {
     }
 
     /** Returns the child's scratch file for the trial restore. The child deletes it on exit, unless it is killed. */
-    public static Path scratchOf(Path file) {
+    static Path scratchOf(Path file) {
         return Path.of(file + "-restored");
     }
 
     /** Starts the child process. Runs it without {@code nice} if that isn't installed. */
-    static Process start(List<String> command) throws IOException {
+    static Process start(long heapMib, Job job) throws IOException {
+        List<String> command = command(heapMib);
+        Process process;
         try {
-            return builder(command).start();
-        } catch (IOException e) {
-            return builder(command.subList(command.indexOf("19") + 1, command.size()))
+            process = builder(Stream.concat(Stream.of("nice", "-n", "19"), command.stream())
+                            .toList())
                     .start();
+        } catch (IOException e) {
+            process = builder(command).start();
         }
+        process.getOutputStream()
+                .write((JsonMapper.shared().writeValueAsString(job) + "\n").getBytes(StandardCharsets.UTF_8));
+        process.getOutputStream().flush();
+        return process;
     }
 
     private static ProcessBuilder builder(List<String> command) {
@@ -158,6 +142,47 @@ public final class CopyProcess {
             for (String next = said.readLine(); next != null; next = said.readLine()) {
                 line.accept(next);
             }
+        }
+    }
+
+    /** Stores the copy, runs a trial restore, and reports the outcome as lines. */
+    static void run(Job job, Place place, Consumer<String> report) throws IOException {
+        CopyUpload upload = new CopyUpload(place, job.origin(), job.folder());
+        if (job.clockMillis() > 0) {
+            CopyName name = upload.store(job.file(), job.clockMillis());
+            report.accept(STORED + name.index() + " " + name.clockMillis());
+            DatabaseCopies.delete(job.file());
+            upload.awaitLog(name);
+        }
+        upload.prove(scratchOf(job.file()));
+        report.accept(PROVEN + System.currentTimeMillis());
+    }
+
+    /** The child process. The node never writes more to its stdin, which closes when the node exits or is killed. */
+    public static void main(String[] args) throws IOException {
+        BufferedReader node = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        Job job = JsonMapper.shared().readValue(node.readLine(), Job.class);
+        DaemonThreads.create("copy", () -> Runtime.getRuntime().halt(runAsChild(job))) // SQLite needs a large stack
+                .start();
+        try {
+            node.read();
+            DatabaseCopies.delete(job.file());
+            DatabaseCopies.delete(scratchOf(job.file()));
+        } finally {
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    private static int runAsChild(Job job) {
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        try (Place place = Places.open(job.settings())) {
+            NativeLibrary.load(Disks.directoryOf(job.file()));
+            out.println(STARTED);
+            run(job, place, out::println);
+            return 0;
+        } catch (IOException | RuntimeException | Error e) {
+            out.println(FAILED + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+            return 1;
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.lightraft.embedded.actuator;
 
+import io.lightraft.app.meter.BackupMeters;
 import io.lightraft.app.meter.DivergenceHealth;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
 import io.lightraft.app.meter.TransactionMeters;
 import io.lightraft.app.meter.TransportMeters;
+import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.embedded.LightraftAutoConfiguration;
 import io.lightraft.node.Replica;
@@ -13,6 +15,7 @@ import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.server.http.actuator.ActuatorConfiguration;
+import io.lightraft.server.http.actuator.BackupHealth;
 import io.lightraft.server.http.actuator.ReadersHealth;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
@@ -45,6 +48,11 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
     @Bean
     HealthIndicator divergenceHealthIndicator(EmbeddedNode node) {
         return new DivergenceHealth(() -> node.part(Quarantine.class));
+    }
+
+    @Bean
+    HealthIndicator lightraftBackupHealthIndicator(EmbeddedNode node) {
+        return new BackupHealth(() -> node.part(ContinuousBackup.class));
     }
 
     @Bean
@@ -102,6 +110,13 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
                     new TransactionMeters(transactions).bindTo(registry);
                 }
             };
+        }
+
+        @Bean
+        MeterBinder lightraftBackupMeters(EmbeddedNode node) {
+            return node.part(ContinuousBackup.class) == null
+                    ? registry -> {}
+                    : new BackupMeters(() -> node.part(ContinuousBackup.class));
         }
 
         @Bean

@@ -2,6 +2,8 @@ package io.lightraft.embedded.actuator;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.backup.dump.Backups;
+import io.lightraft.backup.save.BackupStatus;
+import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.common.NodeId;
 import io.lightraft.embedded.EmbeddedAdmin;
 import io.lightraft.embedded.EmbeddedNode;
@@ -32,6 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <pre>
  * GET  /actuator/lightraft/backup                 the database, as a SQLite file
+ * GET  /actuator/lightraft/backups                the status of the continuous backup
+ * POST /actuator/lightraft/backups                makes and verifies a database copy for it
  * GET  /actuator/lightraft/transactions           the open transactions
  * POST /actuator/lightraft/rollback {"id": "…"}     ends one of them
  * POST /actuator/lightraft/verify                 compares the content of all nodes
@@ -62,15 +66,16 @@ public final class LightraftEndpoint {
     }
 
     /**
-     * Downloads a backup of the database, or lists the transactions.
+     * Downloads a backup of the database, lists the transactions, or returns the continuous backup's status.
      *
      * @return null (a 404) for any other path, and for a backup if the node is not running
      */
     @ReadOperation(produces = {"application/octet-stream", "application/json"})
     public @Nullable Object read(@Selector String what) throws IOException {
-        if (what.equals("transactions")) {
-            WebEndpointResponse<?> reply =
-                    attempt(() -> reply(200, part(EmbeddedAdmin.class).transactions(TIMEOUT)));
+        if (what.equals("transactions") || what.equals("backups")) {
+            WebEndpointResponse<?> reply = attempt(() -> what.equals("backups")
+                    ? backups(false)
+                    : reply(200, part(EmbeddedAdmin.class).transactions(TIMEOUT)));
             return new WebEndpointResponse<>(reply.getBody(), reply.getStatus(), MimeTypeUtils.APPLICATION_JSON);
         }
         Backups backups = node.part(Backups.class);
@@ -97,6 +102,7 @@ public final class LightraftEndpoint {
             @Nullable UUID id) {
         return attempt(() -> switch (operation) {
             case "verify" -> reply(200, part(ClusterAdmin.class).verify(TIMEOUT));
+            case "backups" -> backups(true);
             case "leader", "remove", "add" ->
                 nodeId == null
                         ? refusal(400, "the node id is missing. Send {\"nodeId\": 1}")
@@ -107,8 +113,25 @@ public final class LightraftEndpoint {
                         : reply(200, onEntry(operation, index, missing), new Done(operation, null, index));
             case "rollback" ->
                 id == null ? refusal(400, "the transaction id is missing. Send {\"id\": \"…\"}") : rollBack(id);
-            default -> refusal(404, "unknown operation. Use verify, leader, add, remove, skip, allow or rollback.");
+            default ->
+                refusal(404, "unknown operation. Use verify, backups, leader, add, remove, skip, allow or rollback.");
         });
+    }
+
+    private WebEndpointResponse<?> backups(boolean copy) {
+        EmbeddedAdmin admin = part(EmbeddedAdmin.class);
+        ContinuousBackup backup = node.part(ContinuousBackup.class);
+        if (backup == null) {
+            return refusal(404, "continuous backup is not configured on this instance. Set lightraft.backup.to.");
+        }
+        if (copy) {
+            admin.askForCopy(TIMEOUT);
+            return reply(200, backup.status(), new Done("backups", null, null));
+        }
+        BackupStatus status = backup.status();
+        return status == null
+                ? refusal(503, "the leader has not reported the backup's status yet. Retry in a second.")
+                : reply(200, status);
     }
 
     private @Nullable Object onNode(String operation, int nodeId) {

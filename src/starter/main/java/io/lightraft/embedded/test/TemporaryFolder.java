@@ -18,7 +18,7 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Gives the node in each test context its own temporary folder, no other nodes, and no port. Spring keeps contexts for
+ * Gives the node in each test context its own temporary folder, no other nodes, no port and no backup. Spring keeps contexts for
  * later tests, and two nodes can't share a folder. The test's own properties take precedence over these, and these over the
  * application's.
  */
@@ -39,11 +39,18 @@ final class TemporaryFolder implements ContextCustomizerFactory {
             MapPropertySource settings = new MapPropertySource(
                     "lightraft-test",
                     Map.of(
-                            "lightraft.directory", folder.toString(),
-                            "lightraft.nodes", "",
-                            "lightraft.node", "",
-                            "lightraft.http-port", "",
-                            "lightraft.nc-port", ""));
+                            "lightraft.directory",
+                            folder.toString(),
+                            "lightraft.nodes",
+                            "",
+                            "lightraft.node",
+                            "",
+                            "lightraft.http-port",
+                            "",
+                            "lightraft.nc-port",
+                            "",
+                            "lightraft.backup.to",
+                            ""));
             MutablePropertySources sources = context.getEnvironment().getPropertySources();
             if (sources.contains(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
                 sources.addBefore(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME, settings);

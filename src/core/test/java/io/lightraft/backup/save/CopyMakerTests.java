@@ -90,11 +90,28 @@ class CopyMakerTests {
                 .satisfies(proof -> assertThat(proof.index()).isEqualTo(copy));
     }
 
+    /** An application server, for example, loads Lightraft from somewhere else than the class path. */
+    @Test
+    void copiesAndVerifiesInThisProcessIfAChildCannotStart() throws IOException {
+        String folder = cluster.save().folder().toString();
+        String classPath = System.setProperty("java.class.path", scratch.toString());
+        try (CopyMaker maker = new CopyMaker(cluster.source(), cluster.place, settings, scratch, NodeId.of(0))) {
+            CopyReport report = make(maker, new CopyOrder(1, folder, 0, 0));
+
+            assertThat(report.isStored()).isTrue();
+            assertThat(report.provenMillis()).isPositive();
+        } finally {
+            System.setProperty("java.class.path", classPath);
+        }
+    }
+
     @Test
     void itsProcessEndsWithTheNode() throws Exception {
         Path file = Files.writeString(scratch.resolve("copy"), "as if it took long");
-        Process process = CopyProcess.start(CopyProcess.command(
-                192, settings, cluster.origin(), "20261201T120000Z-00000001", file, cluster.now.toEpochMilli()));
+        Process process = CopyProcess.start(
+                192,
+                new CopyProcess.Job(
+                        settings, cluster.origin(), "20261201T120000Z-00000001", file, cluster.now.toEpochMilli()));
         process.getOutputStream().close(); // as when the node is killed
         assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(process.exitValue()).isEqualTo(1);
