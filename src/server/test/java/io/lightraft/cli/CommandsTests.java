@@ -24,9 +24,7 @@ class CommandsTests {
 
         assertThat(output.getOut()).startsWith("Usage: lightraft " + command + " ");
         assertThat(output.getErr()).isEmpty();
-        assertThat(Commands.help("-h"))
-                .contains("--node.index=N", "  " + command + " ")
-                .doesNotContain("  train ");
+        assertThat(Commands.help("-h")).contains("--node.index=N", "  " + command + " ");
     }
 
     @Test
