@@ -199,8 +199,10 @@ public final class Restore {
         BackupOrigin origin = piece.origin();
         if (!origin.sqlite().equals(here.sqlite()) && releases.add(origin.sqlite())) {
             remarks.add("The log from index " + piece.first() + " on was written with SQLite " + origin.sqlite()
-                    + ", but replayed with " + here.sqlite() + ", so floating-point results may differ. Lightraft "
-                    + origin.release() + " restores it exactly.");
+                    + ", but replayed with " + here.sqlite() + ", so floating-point results may differ. "
+                    + (origin.release().equals(here.release())
+                            ? "For an exact restore, see docs/embedded.md#restoring."
+                            : "Lightraft " + origin.release() + " with that SQLite restores it exactly."));
         }
     }
 
