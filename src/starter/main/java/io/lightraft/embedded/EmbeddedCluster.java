@@ -30,9 +30,6 @@ import org.springframework.util.StringUtils;
  */
 record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
 
-    /** The cluster name. Nodes refuse peers with another name, so it must be the same in all instances. */
-    private static final String NAME = "embedded";
-
     /** What messages tell an application's operator to do. An actuator takes no lists, so they go into a string. */
     static final HowTo HOW_TO = new HowTo(
             "lightraft.nodes",
@@ -48,7 +45,6 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
             "",
             "\"%s\"");
 
-    private static final String FILE_PREFIX = "lightraft";
     private static final String LOOPBACK = "127.0.0.1";
     private static final String ALL_ADDRESSES = "0.0.0.0";
     private static final int MAX_PORT = 65_535;
@@ -72,10 +68,10 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
         }
         ClusterConfig config = new ClusterConfig(
                 "lightraft.nodes",
-                NAME,
+                ClusterConfig.EMBEDDED_NAME,
                 nodes,
                 null,
-                DriverConfig.in(properties.directory().resolve(FILE_PREFIX)),
+                DriverConfig.embeddedIn(properties.directory()),
                 alone ? ALONE : RaftTimings.DEFAULT,
                 Limits.DEFAULT,
                 HttpConfig.DEFAULT,

@@ -28,6 +28,9 @@ public record ClusterConfig(
         SecurityConfig security,
         @Nullable BackupConfig backup) {
 
+    /** The name of every cluster of applications. Nodes refuse peers with another name. */
+    public static final String EMBEDDED_NAME = "embedded";
+
     public ClusterConfig {
         nodes = List.copyOf(nodes);
     }

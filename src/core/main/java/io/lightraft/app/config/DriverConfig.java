@@ -27,6 +27,11 @@ public record DriverConfig(
         return new DriverConfig("sqlite", pathPrefix.toString(), DEFAULT.minFreeBytes, DEFAULT.foreignKeys);
     }
 
+    /** Returns the configuration of an application's node, given its {@code lightraft.directory}. */
+    public static DriverConfig embeddedIn(Path directory) {
+        return in(directory.resolve("lightraft"));
+    }
+
     /** The SQLite file of a node. */
     public Path database(int nodeIndex) {
         return Path.of(pathPrefix + "-" + nodeIndex + ".sqlite");

@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         customSynopsis = {
             "lightraft restore [OPTIONS] [LOCATION] FILE",
-            "       lightraft restore [OPTIONS] [LOCATION] --node N"
+            "       lightraft restore [OPTIONS] [LOCATION] --node N",
+            "       lightraft restore [OPTIONS] LOCATION --embedded DIRECTORY"
         },
         description = "Restore a SQLite file, or a node's data, from the continuous backup.")
 public final class RestoreCommand extends ArchiveCommand {
@@ -58,8 +59,17 @@ public final class RestoreCommand extends ArchiveCommand {
             description = "Restore the data of node N instead of a file, after all machines were lost.")
     private @Nullable String nodeIndex;
 
+    @Option(
+            names = "--embedded",
+            paramLabel = "DIRECTORY",
+            description = "Restore an application's data into its lightraft.directory, as node 0 or as --node N.")
+    private @Nullable String embedded;
+
     @Override
     protected int run() throws IOException {
+        if (embedded != null) {
+            return toApplication(target(), path(embedded));
+        }
         return nodeIndex == null ? toFile(target()) : toNode(target());
     }
 
@@ -125,22 +135,38 @@ public final class RestoreCommand extends ArchiveCommand {
         if (words.size() > 1) {
             throw usageError("--node cannot be combined with a file name.");
         }
-        PlaceSettings from = place(words.isEmpty() ? null : words.get(0));
-        NodeData data = new NodeData(cluster, node);
+        restoreNode(NodeData.of(cluster, node), place(words.isEmpty() ? null : words.get(0)), target);
+        out.println("Otherwise start it. Then start every other node without data"
+                + (cluster.pattern() == null
+                        ? ", and add it: POST /admin/members {\"nodeId\":N}."
+                        : "; it joins automatically."));
+        return ExitCode.DONE;
+    }
+
+    private int toApplication(Target target, Path directory) throws IOException {
+        if (words.size() != 1) {
+            throw usageError("--embedded needs the backup's location, and no file name.");
+        }
+        if (nodeIndex != null && !nodeIndex.matches("\\d{1,4}")) {
+            throw new StartupException(
+                    "--node " + nodeIndex + " is invalid: use the instance's index in lightraft.nodes, from 0");
+        }
+        int node = nodeIndex == null ? 0 : Integer.parseInt(nodeIndex);
+        restoreNode(NodeData.embedded(directory, node), place(words.get(0)), target);
+        out.println("Otherwise start this instance, then the others without data; they join automatically.");
+        return ExitCode.DONE;
+    }
+
+    private void restoreNode(NodeData data, PlaceSettings from, Target target) throws IOException {
         data.requireNone();
-        NativeLibrary.load(cluster.driver().directory());
+        NativeLibrary.load(data.driver().directory());
         try (Place place = Places.open(from)) {
             RestoredState restored =
-                    data.make(file -> restore(target, place, BackupOrigin.here(cluster.name(), ""), file));
-            printResult(restored, "node " + node.index() + " has");
-            out.println("The node is now a single-node cluster. If nodes of the old cluster are still running, do not"
-                    + " start it, because both clusters would accept writes. Instead delete its data, restore to a"
-                    + " FILE, and run load --replace FILE.");
-            out.println("Otherwise start it. Then start every other node without data"
-                    + (cluster.pattern() == null
-                            ? ", and add it: POST /admin/members {\"nodeId\":N}."
-                            : "; it joins automatically."));
-            return ExitCode.DONE;
+                    data.make(file -> restore(target, place, BackupOrigin.here(data.cluster(), ""), file));
+            printResult(restored, "node " + data.index() + " has");
         }
+        out.println("The node is now a single-node cluster. If nodes of the old cluster are still running, do not"
+                + " start it, because both clusters would accept writes. Instead delete its data, restore to a"
+                + " FILE, and run load --replace FILE.");
     }
 }

@@ -125,6 +125,15 @@ class ArchiveCommandsTests {
     }
 
     @Test
+    void anEmbeddedRestoreNeedsALocationAndAValidNode() {
+        assertThat(run("restore", "--embedded", directory).text()).contains("needs the backup's location");
+        assertThat(run("restore", backup, "--embedded", directory, "--node", "x")
+                        .text())
+                .contains("--node x is invalid");
+        assertThat(run("restore", backup, "--embedded", directory).text()).contains("no backup of cluster embedded");
+    }
+
+    @Test
     void checkPassesWithTheCurrentKeyAfterAKeyChange() throws IOException {
         Path other = Files.createDirectory(directory.resolve("encrypted"));
         try (SavedCluster cluster = new SavedCluster(directory.resolve("2"), "test", other)) {
