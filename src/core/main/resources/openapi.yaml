@@ -177,6 +177,54 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "503": { $ref: "#/components/responses/NotDone" }
         "507": { $ref: "#/components/responses/NoRoom" }
+  /db/import:
+    post:
+      tags: [Whole databases]
+      operationId: import
+      x-role: write
+      summary: Creates or fills a table from CSV, TSV, JSON or NDJSON, or adds the tables of a SQLite file.
+      description: All rows are imported, or none. The body may be compressed with gzip. See docs/import.md.
+      parameters:
+        - { name: table, in: query, schema: { type: string }, example: imported, description: The table. }
+        - { name: name, in: query, schema: { type: string }, description: "The file's name, for want of a table." }
+        - { name: format, in: query, schema: { type: string, enum: [csv, tsv, json, ndjson, sqlite] } }
+        - { name: encoding, in: query, schema: { type: string } }
+        - { name: delimiter, in: query, schema: { type: string }, description: "One character, or tab." }
+        - { name: quote, in: query, schema: { type: string }, description: "One character, or none." }
+        - { name: skip, in: query, schema: { type: integer }, description: Lines to skip at the start. }
+        - { name: header, in: query, schema: { type: string, enum: ["true", "false", match] } }
+        - { name: decimal, in: query, schema: { type: string, enum: [point, comma] } }
+        - { name: "null", in: query, schema: { type: string }, description: The text that stands for NULL. }
+        - { name: text, in: query, schema: { type: string }, description: "Columns to keep as text, or *." }
+        - { name: key, in: query, schema: { type: string }, description: The JSON key that holds the rows. }
+        - { name: ignore-unknown, in: query, schema: { type: boolean }, allowEmptyValue: true }
+        - name: progress
+          in: query
+          schema: { type: boolean }
+          allowEmptyValue: true
+          description: Send lines of progress first. After such a line, an error has the status 200.
+        - $ref: "#/components/parameters/timeout"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
+          application/json:
+            example: [{ id: 1, name: Ann }]
+      responses:
+        "200":
+          description: The tables that were created or filled, and notes on what was assumed.
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  tables: { type: array, items: { type: object } }
+                  notes: { type: array, items: { type: string } }
+        default:
+          description: Nothing was imported, unless the status is 500; the outcome is then unknown.
+          content:
+            application/json:
+              schema: { type: object, properties: { error: { type: string } } }
 
   /admin/cluster:
     get:

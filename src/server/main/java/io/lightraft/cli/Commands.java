@@ -8,6 +8,7 @@ import io.lightraft.cli.command.Subcommand;
 import io.lightraft.cli.offline.RecoverCommand;
 import io.lightraft.cli.offline.SkipCommand;
 import io.lightraft.cli.remote.BackupCommand;
+import io.lightraft.cli.remote.ImportCommand;
 import io.lightraft.cli.remote.LoadCommand;
 import java.io.PrintStream;
 import java.util.List;
@@ -38,6 +39,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
             BackupCommand.class,
             LoadCommand.class,
+            ImportCommand.class,
             BackupsCommand.class,
             RestoreCommand.class,
             UndoCommand.class,

@@ -55,7 +55,13 @@ public record DiskSpaceOnNodes(Supplier<List<Disk>> members) {
         if (room > 2 * bytes && disks.stream().noneMatch(disk -> disk.lacks(3 * bytes))) {
             return List.of(); // fits even if it doesn't compress at all
         }
-        long packed = packedBytes(file);
+        return check(directory, bytes, packedBytes(file));
+    }
+
+    /** Like {@link #check(Path)}, for data of the given sizes, whose compressed form goes through the log. */
+    public List<String> check(Path directory, long bytes, long packed) throws IOException {
+        long room = Disks.freeBytes(directory) - MIN_FREE_DISK_BYTES;
+        List<Disk> disks = members.get();
         String need = "loading the database temporarily needs " + (bytes + 2 * packed >> 20) + " MiB, and the disk of ";
         if (room < 2 * packed) {
             throw new IOException(need + directory

@@ -10,6 +10,7 @@ import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.apply.LoadedDatabase;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -39,6 +40,9 @@ public record Loads(Database database, SqliteStateMachine machine, Path director
 
     private static final String HAS_TABLES =
             "SELECT 1 FROM sqlite_schema WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\' LIMIT 1";
+
+    private static final String KEEP_TABLES =
+            " To keep them and add the file's tables, run: lightraft import FILE, or load the output of sqlite3's .dump.";
 
     private static final byte[] FIRST_OF_GZIP = {0x1f, (byte) 0x8b};
 
@@ -87,6 +91,11 @@ public record Loads(Database database, SqliteStateMachine machine, Path director
             builtDatabase = Path.of(file + "-made");
         }
 
+        /** Returns the uncompressed upload. */
+        public Path file() {
+            return file;
+        }
+
         /**
          * Replaces the database with the upload. If the database has tables and {@code replace} is false, SQL text is
          * run in it as one transaction instead, and a SQLite file is refused.
@@ -107,7 +116,7 @@ public record Loads(Database database, SqliteStateMachine machine, Path director
             boolean adds = !replace && hasTables(options);
             if (DatabaseSnapshot.isDatabase(file)) {
                 if (adds) {
-                    throw new ReplicaException.Rejected(LoadedDatabase.NOT_EMPTY);
+                    throw new ReplicaException.Rejected(LoadedDatabase.NOT_EMPTY + KEEP_TABLES);
                 }
                 prepare(file, session, false);
                 replicate(file, session, replace, options.timeout());
@@ -131,7 +140,21 @@ public record Loads(Database database, SqliteStateMachine machine, Path director
                         : ScriptedDatabase.make(builtDatabase, script, session, machine.limits());
                 notes.addAll(script.notes());
                 return last;
+            } catch (SqlFailure e) {
+                throw withAdvice(e);
             }
+        }
+
+        /** Explains a syntax error in a file that isn't meant for SQLite. A guess alone never refuses a script. */
+        private SqlFailure withAdvice(SqlFailure failure) throws IOException {
+            FileFormat format = FileFormat.of(file);
+            boolean isForeign = format != FileFormat.SQL && format != FileFormat.UNKNOWN;
+            if (!isForeign || failure.code() == SqlErrors.OUTCOME_UNKNOWN) {
+                return failure;
+            }
+            String original =
+                    format.isBinary() ? "Nothing was changed." : "As SQL it failed with: " + failure.getMessage();
+            return new SqlFailure(failure.code(), format.advice() + ". " + original);
         }
 
         private void prepare(Path database, Session session, boolean madeHere) throws IOException {

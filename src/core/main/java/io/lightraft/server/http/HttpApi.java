@@ -39,6 +39,7 @@ public final class HttpApi {
                 get("/db/backup*", UserRole.READ, new BackupEndpoint(backups, "binary")),
                 get("/dump", UserRole.READ, new BackupEndpoint(backups, "sql")), // for Turso's shell
                 post("/db/load*", UserRole.WRITE, new LoadEndpoint(loads, clients)),
+                post("/db/import*", UserRole.WRITE, new ImportEndpoint(loads, clients)),
                 get("/status*", UserRole.METRICS, nodes::status),
                 get("/nodes*", UserRole.METRICS, nodes::nodes),
                 get("/leader*", UserRole.METRICS, nodes::leader),

@@ -81,7 +81,7 @@ final class Replies {
         return message == null ? failure.getClass().getSimpleName() : message;
     }
 
-    private static int status(RuntimeException failure) {
+    static int status(RuntimeException failure) {
         if (failure instanceof HttpError error) {
             return error.status();
         } else if (failure instanceof BodyReader.BodyTooLongException) {

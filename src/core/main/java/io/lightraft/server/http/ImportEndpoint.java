@@ -1,0 +1,78 @@
+package io.lightraft.server.http;
+
+import io.lightraft.backup.dump.Loads;
+import io.lightraft.backup.dump.Loads.ReceivedDatabase;
+import io.lightraft.backup.imports.ImportOptions;
+import io.lightraft.backup.imports.ImportResult;
+import io.lightraft.backup.imports.Importer;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.server.ClientWatch;
+import io.lightraft.sql.api.ReadLevel;
+import io.lightraft.sql.api.ReadOptions;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Map;
+import org.apache.coyote.BadRequestException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * {@code POST /db/import}: imports the body into a table. With {@code progress}, a long import is answered with lines
+ * of JSON, the last of which is the result or the error.
+ */
+record ImportEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endpoint {
+
+    @Override
+    public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
+        response.setContentType("application/json; charset=utf-8");
+        try {
+            writeLine(response, run(request, query, response));
+        } catch (ReplicaException | HttpError e) {
+            if (!response.isCommitted()) {
+                // Not 503 for an unknown outcome, after which clients would send the rows again.
+                response.setStatus(
+                        e instanceof ReplicaException.OutcomeUnknown
+                                ? HttpServletResponse.SC_INTERNAL_SERVER_ERROR
+                                : Replies.status(e));
+            }
+            writeLine(response, Map.of("error", Replies.message(e)));
+        }
+    }
+
+    private ImportResult run(HttpServletRequest request, QueryString query, HttpServletResponse response)
+            throws BadRequestException {
+        clients.checkCapacity();
+        // The body comes first: a client that is still sending would not read an error.
+        try (ReceivedDatabase upload = loads.receive(request.getInputStream(), request.getContentLengthLong())) {
+            Importer importer = new Importer(
+                    loads,
+                    ImportOptions.of(query::get),
+                    new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout(), query.hasTimeout()),
+                    query.has("progress") ? message -> report(response, message) : message -> {});
+            Runnable answered = clients.watch(request, importer::cancel);
+            try {
+                return importer.run(upload.file());
+            } finally {
+                answered.run();
+            }
+        } catch (BadRequestException e) {
+            throw e; // the client is gone, or its body ends too early
+        } catch (IOException e) {
+            throw new HttpError(HttpError.INSUFFICIENT_STORAGE, "not imported: " + e.getMessage());
+        }
+    }
+
+    private static void report(HttpServletResponse response, String message) {
+        try {
+            writeLine(response, Map.of("progress", message));
+            response.flushBuffer();
+        } catch (IOException e) {
+            throw new ReplicaException.Rejected("the client has disconnected. Nothing was imported.");
+        }
+    }
+
+    private static void writeLine(HttpServletResponse response, Object value) throws IOException {
+        response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(value));
+        response.getOutputStream().write('\n');
+    }
+}

@@ -1,0 +1,45 @@
+package io.lightraft.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ImportEndpointTests extends HttpApiTestBase {
+
+    @Test
+    void answersWithTheTableOrAnError() throws IOException {
+        RawHttp.Reply created = http.post("/db/import?name=My%20people.csv", "id\n7\n");
+        RawHttp.Reply refused = http.post("/db/import?table=My_people", "id\n8\n9,10\n");
+
+        assertThat(created.body().strip())
+                .isEqualTo("{\"tables\":[{\"name\":\"My_people\",\"created\":true,\"rows\":1,"
+                        + "\"columns\":[{\"name\":\"id\",\"type\":\"INTEGER\"}]}],\"notes\":[]}");
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.body()).startsWith("{\"error\":\"line 3:");
+    }
+
+    @Test
+    void loadSaysWhatToDoWithOtherFormats() throws IOException {
+        Map<String, String> files = Map.of(
+                "id,name\n1,Ann\n", "CSV",
+                "Report\n\nid;name\r\n1;Ann\r\n", "CSV",
+                "[{\"id\": 1}]", "JSON",
+                "PK\3\4....[Content_Types].xml", "Excel",
+                "--\n-- PostgreSQL database dump\n--\nSET client_encoding = 'UTF8';\n", "PostgreSQL",
+                "SET statement_timeout = 0;\nCOPY a (x, y) FROM stdin;\n1,2\n3,4\n", "PostgreSQL",
+                "/*!40101 SET NAMES utf8 */;\nLOCK TABLES `a` WRITE;\n", "MySQL",
+                "CREATE TABLE `a` (\n`x` int,\n`y` int\n) ENGINE=InnoDB;\n", "MySQL");
+
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            assertThat(http.post("/db/load", file.getKey()).body()).contains(file.getValue(), "lightraft import");
+        }
+        assertThat(http.post("/db/load", "CRATE TABLE a(x, y);\nINSERT INTO a VALUES(1, 2);")
+                        .body())
+                .doesNotContain("CSV");
+        assertThat(http.post("/db/load", "-- MySQL dump, converted\nCREATE TABLE a(x);")
+                        .body())
+                .doesNotContain("error");
+    }
+}

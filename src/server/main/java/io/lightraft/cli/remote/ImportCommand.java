@@ -1,0 +1,206 @@
+package io.lightraft.cli.remote;
+
+import io.lightraft.backup.dump.DatabaseSnapshot;
+import io.lightraft.common.HttpClients;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import okhttp3.HttpUrl;
+import okhttp3.Response;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The command {@code import [URL] FILE}: creates or fills a table from a file. */
+@Command(
+        name = "import",
+        description = {
+            "Create or fill a table from CSV, TSV, JSON or NDJSON, or add the tables of a SQLite file.",
+            "All rows are imported, or none. FILE may be compressed with gzip; - is standard input."
+        })
+public final class ImportCommand extends FileCommand {
+
+    private static final String STANDARD_INPUT = "-";
+
+    private final Map<String, String> parameters = new LinkedHashMap<>();
+
+    @Option(names = "--table", paramLabel = "NAME", description = "The table. Default: the name of the file.")
+    void table(String name) {
+        parameters.put("table", name);
+    }
+
+    @Option(names = "--format", paramLabel = "FORMAT", description = "csv, tsv, json, ndjson or sqlite.")
+    void format(String format) {
+        parameters.put("format", format);
+    }
+
+    @Option(names = "--encoding", paramLabel = "NAME", description = "Such as utf-8, windows-1250 or shift_jis.")
+    void encoding(String name) {
+        parameters.put("encoding", name);
+    }
+
+    @Option(names = "--delimiter", paramLabel = "CHAR", description = "The character between fields, or tab.")
+    void delimiter(String character) {
+        parameters.put("delimiter", character);
+    }
+
+    @Option(names = "--quote", paramLabel = "CHAR", description = "The character around fields, or none.")
+    void quote(String character) {
+        parameters.put("quote", character);
+    }
+
+    @Option(names = "--skip", paramLabel = "LINES", description = "Skip this many lines at the start.")
+    void skip(String lines) {
+        parameters.put("skip", lines);
+    }
+
+    @Option(names = "--header", arity = "0", description = "The first row names the columns.")
+    void header(boolean given) {
+        parameters.put("header", String.valueOf(given));
+    }
+
+    @Option(names = "--no-header", arity = "0", description = "The first row is data.")
+    void noHeader(boolean given) {
+        header(!given);
+    }
+
+    @Option(names = "--decimal", paramLabel = "MARK", description = "point for 1,234.5, or comma for 1.234,5.")
+    void decimal(String mark) {
+        parameters.put("decimal", mark);
+    }
+
+    @Option(names = "--null", paramLabel = "TEXT", description = "What stands for NULL. Default: an empty field.")
+    void nullText(String text) {
+        parameters.put("null", text);
+    }
+
+    @Option(names = "--text", paramLabel = "COLUMNS", description = "Keep these columns as text: a,b or '*'.")
+    void text(String columns) {
+        parameters.merge("text", columns, (before, more) -> before + "," + more);
+    }
+
+    @Option(names = "--key", paramLabel = "KEY", description = "The key under which a JSON object has the rows.")
+    void key(String key) {
+        parameters.put("key", key);
+    }
+
+    @Option(names = "--ignore-unknown", arity = "0", description = "Leave out columns that the table lacks.")
+    private boolean ignoreUnknown;
+
+    @Override
+    void run(Node node, Path file) throws IOException {
+        if (ignoreUnknown) {
+            parameters.put("ignore-unknown", "");
+        }
+        JsonNode result = send(node, file, parameters, errors);
+        for (JsonNode table : result.path("tables")) {
+            long rows = table.path("rows").asLong();
+            boolean created = table.path("created").asBoolean();
+            String columns = table.path("columns")
+                    .valueStream()
+                    .map(column -> (column.path("name").asString() + " "
+                                    + column.path("type").asString())
+                            .strip())
+                    .collect(Collectors.joining(", ", " (", ")"));
+            out.println(String.format(
+                            Locale.ROOT,
+                            "Imported %,d %s into %s %s%s",
+                            rows,
+                            rows == 1 ? "row" : "rows",
+                            created ? "the new table" : "table",
+                            table.path("name").asString(),
+                            created ? columns : "")
+                    .replaceAll("\\p{Cc}", " "));
+        }
+        result.path("notes").forEach(note -> errors.println("note: " + note.asString()));
+    }
+
+    /**
+     * Imports a file, or standard input for {@code -}.
+     *
+     * @param options the parameters of {@code /db/import}
+     * @return the node's answer, with {@code tables} and {@code notes}
+     * @throws IOException with a message for the user
+     */
+    public static JsonNode send(Node node, Path file, Map<String, String> options, PrintStream progress)
+            throws IOException {
+        HttpUrl.Builder url = node.url().newBuilder().encodedPath("/db/import").query("progress");
+        options.forEach(url::addQueryParameter);
+        if (file.toString().equals(STANDARD_INPUT)) {
+            return upload(node, url, System.in, -1, progress);
+        } else if (Files.isDirectory(file)) {
+            throw new IOException(file + " is a directory");
+        } else if (!Files.isRegularFile(file)) {
+            return upload(node, url, Files.newInputStream(file), -1, progress); // a pipe's name says nothing
+        }
+        url.addQueryParameter("name", String.valueOf(file.getFileName()));
+        try (DatabaseSnapshot snapshot = DatabaseSnapshot.isDatabase(file) ? DatabaseSnapshot.take(file) : null) {
+            Path content = snapshot == null ? file : snapshot.file();
+            return upload(node, url, Files.newInputStream(content), Files.size(content), progress);
+        }
+    }
+
+    private static JsonNode upload(Node node, HttpUrl.Builder url, InputStream in, long bytes, PrintStream progress)
+            throws IOException {
+        TransferProgress content = new TransferProgress(in, bytes, progress);
+        JsonNode answer;
+        try (content;
+                Response response =
+                        node.send("/db/import?" + url.build().encodedQuery(), HttpClients.body(content, bytes))) {
+            answer = response.code() == 200 ? lastLine(response, progress) : refusal(response);
+        } catch (IOException e) {
+            if (!content.isComplete()) {
+                throw e; // a node never imports an incomplete upload
+            }
+            throw new IOException(
+                    "outcome unknown: the connection was lost before the node responded. All rows were imported or"
+                            + " none; check which before retrying (" + e.getMessage() + ")",
+                    e);
+        }
+        if (answer.has("error")) {
+            throw new IOException(answer.path("error").asString());
+        }
+        return answer;
+    }
+
+    private static JsonNode refusal(Response response) {
+        String message = "the node runs an older release that does not support imports. Upgrade all nodes, then retry.";
+        try {
+            if (response.code() != 404) {
+                body(response);
+            }
+        } catch (IOException e) {
+            message = e.getMessage();
+        }
+        return JsonMapper.shared().createObjectNode().put("error", message);
+    }
+
+    /** Shows the lines of progress, each over the one before, and returns the line after them. */
+    private static JsonNode lastLine(Response response, PrintStream progress) throws IOException {
+        int shown = 0;
+        try {
+            while (true) {
+                JsonNode line =
+                        JsonMapper.shared().readTree(response.body().source().readUtf8LineStrict());
+                if (!line.has("progress")) {
+                    return line;
+                }
+                String text = line.path("progress").asString();
+                progress.print("\r" + text + " ".repeat(Math.max(0, shown - text.length())));
+                progress.flush();
+                shown = text.length();
+            }
+        } finally {
+            if (shown > 0) {
+                progress.println();
+            }
+        }
+    }
+}
