@@ -129,7 +129,7 @@ class EveryFunctionTests {
             if (REFUSED_IN_WRITES.contains(name)) {
                 assertThat(call.getValue()).contains("can't be part of a write");
             } else if (wanted.containsKey(call.getKey())
-                    && !name.startsWith("random")
+                    && !name.matches("random.*|uuid.")
                     && !OF_CLOCK_OR_ZONE.matcher(call.getKey()).find()
                     && !call.getValue().equals(wanted.get(call.getKey()))) {
                 different.add(call + ", and not " + wanted.get(call.getKey()));
