@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A node in its own process: {@code java -jar target/lightraft.jar --node.index=N}. */
+/** A node in its own process. */
 final class NodeProcess {
 
     /** Each node gets a different time zone, since no answer may depend on the machine's zone. */
@@ -30,13 +31,13 @@ final class NodeProcess {
     private final File errors;
     private final Process process;
 
-    private NodeProcess(ClusterFiles files, int node, Path toml, Path jar) throws IOException {
+    private NodeProcess(ClusterFiles files, int node, Path toml, List<String> program) throws IOException {
         this.files = files;
         this.node = node;
         // Each run has its own output files, so the output of earlier runs is kept.
         this.output = File.createTempFile("node-" + node + "-", ".out", files.directory.toFile());
         this.errors = File.createTempFile("node-" + node + "-", ".err", files.directory.toFile());
-        List<String> command = new ArrayList<>(java(jar));
+        List<String> command = new ArrayList<>(program);
         command.addAll(List.of("--node.index=" + node, "--lightraft.config=" + toml));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(files.directory.toFile())
@@ -52,12 +53,16 @@ final class NodeProcess {
     }
 
     static NodeProcess start(ClusterFiles files, int node, Path toml) throws IOException {
-        return new NodeProcess(files, node, toml, jar());
+        return new NodeProcess(files, node, toml, ChildJvm.lightraft());
     }
 
     /** Starts a node from the jar of any release. */
     static NodeProcess startJar(ClusterFiles files, int node, Path jar) throws IOException {
-        return new NodeProcess(files, node, files.toml(), jar);
+        return new NodeProcess(
+                files,
+                node,
+                files.toml(),
+                ChildJvm.java("-Xmx256m", "-jar", jar.toAbsolutePath().toString()));
     }
 
     long pid() {
@@ -131,23 +136,6 @@ final class NodeProcess {
         } catch (IOException e) {
             throw new AssertionError(e);
         }
-    }
-
-    /** Returns the command line up to and including the jar. */
-    static List<String> java() {
-        return java(jar());
-    }
-
-    private static List<String> java(Path jar) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        // Keep the JVM small and quick to start: several share two processors with the tests.
-        return List.of(
-                java,
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-jar",
-                jar.toAbsolutePath().toString());
     }
 
     static Path jar() {

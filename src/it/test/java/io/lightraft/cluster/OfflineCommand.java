@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ record OfflineCommand(int exitCode, String output, String errors) {
 
     private static OfflineCommand run(List<String> tracer, ClusterFiles files, List<String> words) throws Exception {
         List<String> line = new ArrayList<>(tracer);
-        line.addAll(NodeProcess.java());
+        line.addAll(ChildJvm.lightraft());
         line.addAll(words);
         Path errors = Files.createTempFile(files.directory, "command-", ".err");
         ProcessBuilder builder =

@@ -13,7 +13,7 @@ class PackagedJarIT {
     @Test
     void aNodeStartsAnswersOnItsPortsAndStops(@TempDir Path directory) throws Exception {
         ClusterFiles files = new ClusterFiles(directory, 5_000);
-        NodeProcess node = NodeProcess.start(files, 1);
+        NodeProcess node = NodeProcess.startJar(files, 1, NodeProcess.jar());
         try {
             node.awaitStarted();
             try (NcClient nc = new NcClient(files.nc(1))) {

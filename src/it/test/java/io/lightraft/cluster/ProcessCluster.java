@@ -42,13 +42,17 @@ final class ProcessCluster {
     }
 
     NodeProcess start(int node) throws IOException {
-        return start(node, NodeProcess.jar());
+        return add(NodeProcess.start(files, node));
     }
 
     NodeProcess start(int node, Path jar) throws IOException {
-        nodes[node] = NodeProcess.startJar(files, node, jar);
-        all.add(nodes[node]);
-        return nodes[node];
+        return add(NodeProcess.startJar(files, node, jar));
+    }
+
+    private NodeProcess add(NodeProcess process) {
+        nodes[process.node] = process;
+        all.add(process);
+        return process;
     }
 
     NodeProcess node(int index) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.lightraft.Lightraft;
+import io.lightraft.ChildJvm;
 import io.lightraft.cli.Commands;
 import io.lightraft.cli.offline.OfflineNode;
 import io.lightraft.node.api.state.StateMachine;
@@ -16,13 +16,11 @@ import io.lightraft.raft.api.SnapshotMetadata;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.connection.ClusterLimits;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +29,6 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -162,19 +159,9 @@ class RecoverCrashTests {
         List<String> line =
                 new ArrayList<>(List.of("strace", "-f", "-y", "-o", trace.toString(), "-e", "trace=" + CALLS));
         line.addAll(List.of(injection));
+        line.addAll(ChildJvm.lightraft());
         line.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx128m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                classPath(),
-                Lightraft.class.getName(),
-                "recover",
-                "--node.index=1",
-                "--yes",
-                "--lightraft.config=" + directory.resolve("lightraft.toml")));
+                "recover", "--node.index=1", "--yes", "--lightraft.config=" + directory.resolve("lightraft.toml")));
         Process process;
         try {
             process = new ProcessBuilder(line)
@@ -205,11 +192,5 @@ class RecoverCrashTests {
 
     private SqliteStateMachine state() {
         return SqliteStateMachine.open(cluster.driver().database(1), ClusterLimits.DEFAULT);
-    }
-
-    private static String classPath() {
-        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.contains("test-classes"))
-                .collect(Collectors.joining(File.pathSeparator));
     }
 }

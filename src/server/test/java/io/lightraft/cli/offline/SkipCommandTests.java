@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.lightraft.Lightraft;
+import io.lightraft.ChildJvm;
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.ConfigFile;
 import io.lightraft.app.config.NodeConfig;
@@ -18,7 +18,6 @@ import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.EntryType;
 import io.lightraft.raft.api.HardState;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -33,7 +32,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -226,15 +224,7 @@ class SkipCommandTests {
     }
 
     private void start(String... properties) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                classPath()));
-        command.addAll(List.of(properties));
-        command.add(Lightraft.class.getName());
+        List<String> command = ChildJvm.lightraft(properties);
         process = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -249,12 +239,5 @@ class SkipCommandTests {
 
     private String output() throws IOException {
         return Files.readString(directory.resolve("output"));
-    }
-
-    /** Returns the class path without the test classes, which bring a different logging configuration. */
-    private static String classPath() {
-        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.contains("test-classes"))
-                .collect(Collectors.joining(File.pathSeparator));
     }
 }
