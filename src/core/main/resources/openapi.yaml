@@ -1182,3 +1182,5 @@ components:
         returnedBytes: { type: integer, format: int64 }
         keyLifetimeMs: { type: integer, format: int64 }
         foreignKeys: { type: [integer, boolean] }
+        changeKeepMs: { type: integer, format: int64 }
+        changeBytes: { type: integer, format: int64 }

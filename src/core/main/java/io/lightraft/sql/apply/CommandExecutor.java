@@ -142,7 +142,8 @@ public final class CommandExecutor implements AutoCloseable {
         Moment moment = new Moment(header.clockMillis(), header.seed());
         Long sessionRowid = command.session().rowid();
         long startRowid = sessionRowid != null ? sessionRowid : from.lastInsertRowid();
-        runner.begin(writer.limits().steps());
+        // Compiling the feed's triggers would take longer than a small write.
+        runner.begin(writer.limits().steps(), feed.isWatching() && heads.size() == 1);
         changedSchema = false;
         ranSetting = false;
         keysOff = false;
@@ -190,7 +191,7 @@ public final class CommandExecutor implements AutoCloseable {
     public void start(SessionValues session, long previousRowid) throws SQLException {
         Long rowid = session.rowid();
         lost = Map.of();
-        runner.begin(StepBudget.UNLIMITED);
+        runner.begin(StepBudget.UNLIMITED, true);
         changedSchema = false;
         ranSetting = false;
         keysOff = false;

@@ -216,7 +216,8 @@ record EntryRunner(OpenDatabase database) {
                 return database.executor().execute(write, work.heads(), header, from, work.lost());
             } catch (TransactionLost loss) {
                 boolean recounts = loss.failure == StatementRunner.TOO_HEAVY
-                        && database.hasVirtualTables()
+                        && (database.hasVirtualTables()
+                                || database.executor().feed().isWatching())
                         && work.recounted().compareAndSet(false, true);
                 if (!recounts) {
                     work.lost().put(loss.statement, loss.failure);

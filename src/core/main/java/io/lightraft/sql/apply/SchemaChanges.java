@@ -86,6 +86,16 @@ final class SchemaChanges {
         return complaint == null ? null : new StatementResult.Failed(SqlErrors.ERROR, complaint);
     }
 
+    /**
+     * Whether a statement empties a sqlite_sequence that doesn't exist. A dump has such a statement if its database
+     * once had an AUTOINCREMENT table, and must not fail because of it.
+     */
+    boolean emptiesMissingSequence(SqlHead head) throws SQLException {
+        return head.verb().equals("DELETE")
+                && "sqlite_sequence".equalsIgnoreCase(head.table())
+                && writer.number("SELECT count(*) FROM main.sqlite_schema WHERE name = 'sqlite_sequence'") == 0;
+    }
+
     private static StatementResult.@Nullable Failed refusal(@Nullable String complaint) {
         return complaint == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, complaint);
     }

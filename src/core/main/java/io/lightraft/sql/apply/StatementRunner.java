@@ -73,6 +73,7 @@ final class StatementRunner implements AutoCloseable {
     private boolean mayHavePickedRowid;
 
     private boolean isTransaction;
+    private boolean usesCache;
     /** Whether a statement has changed the schema since {@link #begin}. */
     private boolean changedSchema;
 
@@ -95,8 +96,9 @@ final class StatementRunner implements AutoCloseable {
         budget.stopWhen(condition);
     }
 
-    /** Gives a new command its limits. */
-    void begin(long steps) {
+    /** Gives a new command its limits, and says whether it may use cached statements; see {@link StepBudget}. */
+    void begin(long steps, boolean cached) {
+        usesCache = cached;
         returnableBytes = limits.maxReturnedBytes();
         budget.reset(steps);
         isTransaction = steps == StepBudget.UNLIMITED;
@@ -223,7 +225,7 @@ final class StatementRunner implements AutoCloseable {
             StatementResult complaint = rules.checksSchemaChanges()
                     ? complaint(statement, head)
                     : rules.refusesLikeInSchema() ? schema.complaintOfLike(statement.sql(), head) : null;
-            if (complaint == null && emptiesMissingSequence(head)) {
+            if (complaint == null && rules.ignoresMissingSequenceTable() && schema.emptiesMissingSequence(head)) {
                 return executeWithTextLimits(EMPTY_NO_SEQUENCE, head);
             }
             return complaint != null
@@ -254,17 +256,6 @@ final class StatementRunner implements AutoCloseable {
         }
         String message = largest.before(head, statement);
         return message == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, message);
-    }
-
-    /**
-     * Whether a statement empties a sqlite_sequence that doesn't exist. A dump has such a statement if its database
-     * once had an AUTOINCREMENT table, and must not fail because of it.
-     */
-    private boolean emptiesMissingSequence(SqlHead head) throws SQLException {
-        return head.verb().equals("DELETE")
-                && "sqlite_sequence".equalsIgnoreCase(head.table())
-                && rules.ignoresMissingSequenceTable()
-                && writer.number("SELECT count(*) FROM main.sqlite_schema WHERE name = 'sqlite_sequence'") == 0;
     }
 
     private StatementResult change(Statement statement, SqlHead head) throws SQLException {
@@ -312,7 +303,7 @@ final class StatementRunner implements AutoCloseable {
         long rowid = counts.rowid();
         long affected = counts.rowsAffected();
         try {
-            return once(statement, head);
+            return once(statement, head, usesCache && (isTransaction || !hasSlowCalls && !hasPatches));
         } catch (SQLException e) {
             if (limited && LongTexts.isTooLong(e)) {
                 return LONG_TEXTS;
@@ -332,7 +323,7 @@ final class StatementRunner implements AutoCloseable {
             counts.restore(rowid, affected);
             counts.runSavepointStatement(CommandExecutor.ROLLBACK_TO);
         }
-        return once(statement, head);
+        return once(statement, head, false);
     }
 
     private void unlimit() throws SQLException {
@@ -348,11 +339,10 @@ final class StatementRunner implements AutoCloseable {
         texts.replaceFunctions();
     }
 
-    private StatementResult once(Statement statement, SqlHead head) throws SQLException {
+    private StatementResult once(Statement statement, SqlHead head, boolean mayCache) throws SQLException {
         String sql = statement.sql();
         ViewColumns.learnFor(sql, writer.connection());
-        // Only transactions use the cache: a cached statement counts its steps differently from a fresh one.
-        boolean cacheable = isTransaction
+        boolean cacheable = mayCache
                 && (head.countsRows() || head == READ && queries.isPlain(sql))
                 && !changedSchema
                 && !writer.needsReopen()

@@ -9,7 +9,7 @@ import org.sqlite.SQLiteConnection;
 import org.sqlite.jdbc4.JDBC4PreparedStatement;
 
 /**
- * Keeps the statements of transactions prepared, as a short statement takes longer to prepare than to run. A statement
+ * Keeps users' statements prepared, as a short statement takes longer to prepare than to run. A statement
  * is taken out while it runs, and put back only if it succeeded. Confined to the connection's user.
  *
  * <p>A cached statement must have the plan that a fresh one would get, or nodes could store rows in different orders.

@@ -80,6 +80,11 @@ public final class ChangeRecorder implements AutoCloseable {
         }
     }
 
+    /** Whether any table is watched, or was on this connection. */
+    public boolean isWatching() {
+        return !schema.isEmpty();
+    }
+
     /** Leaves the session's counts alone. */
     public void beforeStatement(String sql, SqlHead head) throws SQLException {
         if (schema.isEmpty()) {

@@ -13,9 +13,10 @@ import org.sqlite.SQLiteConnection;
  * statement is freshly prepared and counted from its first step, so neither rereading the schema nor an earlier
  * execution shifts the count.
  *
- * <p>Virtual tables keep statements prepared. The earlier work of each can add one {@link #STRIDE} to the count, but
- * never subtracts one. So an entry that stays within the budget does so on every node. An entry that exceeds it is
- * counted again from a fresh start ({@code EntryRunner.Work.recounted}).
+ * <p>Virtual tables keep statements prepared, and so does an entry of a single statement while tables are watched. The
+ * earlier work of each can add one {@link #STRIDE} to the count, but never subtracts one. So an entry that stays within
+ * the budget does so on every node. An entry that exceeds it is counted again from a fresh start ({@code
+ * EntryRunner.DecodedEntry.recounted}).
  */
 public final class StepBudget extends ProgressHandler {
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Commands;
 import io.lightraft.sql.command.Sha256;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -282,6 +285,29 @@ class FeedCaptureTests {
         assertThat(apply(Log.load(export))).containsExactly("t reset.");
         assertThat(run("DELETE FROM t WHERE id = 1")).containsExactly("t d (1,'a').");
         assertThat(FeedText.read(node, StoredChanges::consumers)).hasSize(1);
+    }
+
+    @Test
+    void findsTheSameWritesHeavyAsANodeWithoutCachedStatements() {
+        apply(new Command.ChangeSettings(Map.of("steps", 100_000L)));
+        String sql =
+                "UPDATE t SET u = (WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT ?) SELECT max(i) FROM n)"
+                        + " WHERE id = 1";
+        IntPredicate isHeavy =
+                rows -> apply(Commands.write(List.of(new Statement(sql, List.of((long) rows), Map.of())), false, 0L))
+                        .isEmpty();
+        int light = 1;
+        for (int step = 1024; step > 0; step /= 2) {
+            node.database().writer().cache().clear();
+            light += isHeavy.test(light + step) ? 0 : step;
+        }
+        assertThat(light).isBetween(100, 2000);
+
+        for (int earlier = 10; earlier < 50; earlier += 10) {
+            assertThat(List.of(earlier, light, earlier, light + 1))
+                    .map(isHeavy::test)
+                    .containsExactly(false, false, false, true);
+        }
     }
 
     @Test

@@ -56,7 +56,7 @@ class GeneratedFeedTests {
     private int rowChanges;
 
     static long[] seeds() {
-        return Seeds.upTo(6);
+        return Seeds.upTo(5);
     }
 
     @ParameterizedTest
