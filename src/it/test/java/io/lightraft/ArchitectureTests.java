@@ -60,6 +60,7 @@ class ArchitectureTests {
             entry("server.tcp", Set.of("common", "node", "sql", "backup", "server", "server.access")),
             entry("server.http", Set.of("common", "node", "sql", "backup", "server", "server.access")),
             entry("server.hrana", Set.of("common", "node", "sql", "server", "server.access")),
+            entry("server.changes", Set.of("common", "node", "sql", "server", "server.access")),
             entry("server.console", Set.of("common", "node", "sql", "server.access")),
             entry(
                     "server.admin",
@@ -132,7 +133,7 @@ class ArchitectureTests {
             .layer("table")
             .definedBy(ROOT + "sql.table")
             .layer("feed")
-            .definedBy(ROOT + "sql.feed")
+            .definedBy(ROOT + "sql.feed..")
             .layer("apply")
             .definedBy(ROOT + "sql.apply")
             .layer("rowid")

@@ -7,6 +7,7 @@ import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.sql.ReaderPool;
+import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.transaction.TransactionServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +35,7 @@ final class NodeLifecycle implements SmartLifecycle {
     private final @Nullable QueryListener queryListener;
     private final TransactionServer transactions;
     private final ReaderPool readers;
+    private final ChangeFeed feed;
     private final @Nullable ContinuousBackup backup;
     private volatile boolean running;
 
@@ -46,10 +48,12 @@ final class NodeLifecycle implements SmartLifecycle {
             @Nullable QueryListener queryListener,
             TransactionServer transactions,
             ReaderPool readers,
+            ChangeFeed feed,
             @Nullable ContinuousBackup backup) {
         this.backup = backup;
         this.transactions = transactions;
         this.readers = readers;
+        this.feed = feed;
         this.transport = transport;
         this.replica = replica;
         this.rpcListener = rpcListener;
@@ -88,6 +92,7 @@ final class NodeLifecycle implements SmartLifecycle {
         if (httpListener != null) {
             httpListener.stopAccepting();
         }
+        feed.stop();
         if (backup != null) {
             backup.prepareStop();
         }

@@ -21,6 +21,7 @@ import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.transaction.TransactionServer;
 import java.nio.file.Path;
 import java.util.List;
@@ -101,8 +102,9 @@ class ReplicaConfiguration {
             @Nullable QueryListener queryListener,
             TransactionServer transactions,
             ReaderPool readers,
+            ChangeFeed feed,
             @Nullable ContinuousBackup backup) {
         return new NodeLifecycle(
-                transport, replica, rpcListener, httpListener, queryListener, transactions, readers, backup);
+                transport, replica, rpcListener, httpListener, queryListener, transactions, readers, feed, backup);
     }
 }

@@ -8,6 +8,8 @@ import io.lightraft.node.transport.PeerCallServlet;
 import io.lightraft.node.transport.PeerCallServlet.Question;
 import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.console.NodeQuestions;
+import io.lightraft.sql.feed.read.ChangeFeed;
+import io.lightraft.sql.feed.read.Claims;
 import io.lightraft.sql.transaction.TransactionServer;
 import java.io.IOException;
 import java.util.List;
@@ -31,6 +33,11 @@ class RpcConfiguration {
     @Nullable
     Question backupQuestion(@Nullable ContinuousBackup backup) {
         return backup == null ? null : new Question(ContinuousBackup.REPORT_PATH, backup::handle);
+    }
+
+    @Bean
+    Question claimQuestion(ChangeFeed feed) {
+        return new Question(Claims.PATH, (from, question) -> feed.claims().handle(question));
     }
 
     @Bean

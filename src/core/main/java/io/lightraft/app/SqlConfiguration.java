@@ -13,6 +13,8 @@ import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.RequestLog;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.feed.read.ChangeFeed;
+import io.lightraft.sql.feed.read.Claims;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionServer;
 import java.time.Duration;
@@ -72,9 +74,15 @@ class SqlConfiguration {
                 replica,
                 readers,
                 transactions,
+                (peer, json, timeout) -> transport.call(peer, Claims.PATH, json, timeout),
                 stateMachine.rules().inForce(),
                 cluster.limits().transactions(),
                 requestLog);
+    }
+
+    @Bean
+    ChangeFeed changeFeed(Database database) {
+        return database.changes();
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.PlanRunner.AfterFailure;
@@ -13,6 +14,8 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.feed.read.ChangeFeed;
+import io.lightraft.sql.feed.read.Claims;
 import io.lightraft.sql.plan.ParsedRequest;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.QueuedStatement;
@@ -41,10 +44,12 @@ public final class Database implements SqlEngine {
     private final SessionTransactions transactions;
     private final Descriptions descriptions;
     private final RequestLog requests;
+    private final FeedReads feed;
 
     /**
      * Creates the SQL engine of a replica.
      *
+     * @param claims sends requests to the path {@link Claims#PATH} of another node
      * @param rulesVersion supplies the version of the rules that is in force on all nodes
      * @param limits how long a statement may run by default, and how long a transaction may be idle
      * @param log records the requests of this node's clients
@@ -53,6 +58,7 @@ public final class Database implements SqlEngine {
             Replicator<List<StatementResult>> replicator,
             ReaderPool readers,
             TransactionClient client,
+            PeerCalls claims,
             IntSupplier rulesVersion,
             TransactionLimits limits,
             RequestLog log) {
@@ -66,7 +72,9 @@ public final class Database implements SqlEngine {
         commands = new ClusterCommands(replicator, readers, rulesVersion, work);
         Writes writes = new Writes(commands, replicator, readers, transactions, drops, checks);
         reads = new Reads(replicator, readers, commands, work);
-        runner = new PlanRunner(reads, writes, transactions, checks, drops, new Statistics(this));
+        feed = new FeedReads(
+                replicator, readers, commands, new Claims(replicator::leadership, claims, System::nanoTime));
+        runner = new PlanRunner(reads, writes, transactions, checks, drops, new Statistics(this), feed);
         descriptions = new Descriptions(this, reads);
     }
 
@@ -75,9 +83,14 @@ public final class Database implements SqlEngine {
         return commands;
     }
 
+    public ChangeFeed changes() {
+        return feed.feed;
+    }
+
     @Override
     public void close(Session session) {
         transactions.close(session);
+        session.releaseClaims();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Parameters;
+import io.lightraft.sql.feed.read.FeedEvent;
 import io.lightraft.sql.plan.ParsedStatement;
 import java.io.IOException;
 import java.util.Collections;
@@ -22,6 +23,7 @@ record Descriptions(SqlEngine engine, Reads reads) {
             case REFUSED ->
                 throw new SqlFailure(statement.text().code(), statement.text().refusal());
             case CONTROL, SETTING, NOTHING -> new Description(parameters, List.of(), true);
+            case CHANGES -> new Description(parameters, FeedEvent.COLUMNS, true);
             default ->
                 new Description(
                         parameters, columns(session, statement, parameters.size(), options), statement.onlyReads());

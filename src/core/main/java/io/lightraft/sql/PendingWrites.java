@@ -58,7 +58,8 @@ final class PendingWrites {
                 !Set.of("SELECT", "VALUES").contains(statement.text().head().verb())
                         || affected.test(statement.statement().sql());
             case LOCAL_READ -> true;
-            case NOTHING, SETTING, REFUSED, WRITE, TEMPORARY, CONTROL -> false; // they don't read the file here
+            case NOTHING, SETTING, REFUSED, WRITE, TEMPORARY, CONTROL, CHANGES ->
+                false; // they don't read the file here
         });
     }
 

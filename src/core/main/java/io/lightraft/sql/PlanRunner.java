@@ -25,7 +25,8 @@ record PlanRunner(
         SessionTransactions transactions,
         SchemaChecks checks,
         TableDrops drops,
-        Statistics statistics) {
+        Statistics statistics,
+        FeedReads feed) {
 
     private static final String NOT_RUN = "not run: a statement before it failed";
     private static final String NO_MEMORY =
@@ -152,7 +153,13 @@ record PlanRunner(
         Step inner = transaction ? step.part(1, step.statements().size() - 1) : step;
         switch (step.kind()) {
             case ENTRY -> writes.write(call, inner, answers);
-            case SNAPSHOT -> reads.read(call, inner, answers);
+            case SNAPSHOT -> {
+                if (step.statements().size() == 1 && step.statements().get(0).kind() == SqlText.Kind.CHANGES) {
+                    alone(call, step, answers);
+                } else {
+                    reads.read(call, inner, answers);
+                }
+            }
             case TRANSACTION -> transactions.within(call, inner, answers);
             case ALONE -> alone(call, inner, answers);
         }
@@ -195,6 +202,13 @@ record PlanRunner(
                 }
             }
             case NOTHING -> answers.nothing();
+            case CHANGES -> {
+                if (open) {
+                    answers.failed(SqlErrors.ERROR, ParsedStatement.CHANGES_NOT_ALONE);
+                } else {
+                    feed.run(call, statement, answers);
+                }
+            }
             case READ, LOCAL_READ -> {
                 if (open) { // only FOR UPDATE keeps a read from running with the others
                     answers.failed(

@@ -100,6 +100,11 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         return machine.limits();
     }
 
+    /** See {@link SqliteStateMachine#onApplied}. */
+    void onApplied(Runnable listener) {
+        machine.onApplied(listener);
+    }
+
     /** How many reads may run at once. */
     int size() {
         return size;

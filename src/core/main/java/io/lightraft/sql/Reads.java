@@ -91,6 +91,7 @@ final class Reads {
             case NOTHING -> sink.nothing();
             case SETTING -> reader.use(settings(session), sink);
             case READ, LOCAL_READ -> reader.read(statement.forSqlite(settings(session)), sink);
+            case CHANGES -> sink.failed(SqlErrors.ERROR, ParsedStatement.CHANGES_NOT_ALONE);
             case WRITE, TEMPORARY, CONTROL -> sink.failed(SqlErrors.READONLY, ReadConnection.WRITE_REFUSED);
         }
     }

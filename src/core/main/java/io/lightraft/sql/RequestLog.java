@@ -48,7 +48,7 @@ public final class RequestLog {
                         || statement.control().kind() == TransactionControl.Kind.COMMIT) {
                     return WRITE;
                 }
-                purpose = kind == Kind.READ || kind == Kind.LOCAL_READ ? READ : purpose;
+                purpose = kind == Kind.READ || kind == Kind.LOCAL_READ || kind == Kind.CHANGES ? READ : purpose;
             }
             return purpose;
         }
@@ -127,7 +127,7 @@ public final class RequestLog {
     }
 
     Outcome measure(Session session, List<ParsedStatement> statements, Request request) throws IOException {
-        long start = System.nanoTime();
+        long start = System.nanoTime() - session.waitedNanos;
         Outcome outcome = Outcome.FAILED;
         UserLimits limits = session.limits();
         try {
@@ -145,7 +145,7 @@ public final class RequestLog {
             outcome = Outcome.of(e.code());
             throw e;
         } finally {
-            long nanos = System.nanoTime() - start;
+            long nanos = System.nanoTime() - session.waitedNanos - start;
             Purpose purpose = Purpose.of(statements);
             durations(purpose, outcome).add(nanos);
             if (purpose == Purpose.WRITE && outcome == Outcome.DONE) {

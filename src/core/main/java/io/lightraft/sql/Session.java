@@ -8,6 +8,8 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.feed.read.ChangeFeed;
+import io.lightraft.sql.feed.read.FeedClient;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -46,6 +48,11 @@ public final class Session {
     /** The sizes of the views and tables that the current statements or the open transaction have created. */
     @Nullable
     RelationSizes createdRelations;
+
+    /** How long the session has waited for changes, which doesn't count as the duration of its requests. */
+    long waitedNanos;
+
+    private @Nullable FeedClient feedClient;
 
     /** Lets other threads cancel the running statement; null if none runs. */
     private volatile @Nullable Runnable canceller;
@@ -86,6 +93,20 @@ public final class Session {
     /** Sets the limits of the session's user. */
     public void limitTo(UserLimits ofUser) {
         limits = ofUser;
+    }
+
+    FeedClient feedClient(ChangeFeed feed) {
+        if (feedClient == null) {
+            feedClient = feed.newClient();
+        }
+        return feedClient;
+    }
+
+    /** Gives up the names of consumers that the session holds. */
+    void releaseClaims() {
+        if (feedClient != null) {
+            feedClient.close();
+        }
     }
 
     UserLimits limits() {

@@ -41,6 +41,13 @@ public record UserLimits(String user, int workMs, int statements, AtomicInteger 
         }
     }
 
+    /** Counts a statement again that has paused with {@link #end}. */
+    void resume() {
+        if (statements > 0) {
+            running.incrementAndGet();
+        }
+    }
+
     void end() {
         if (statements > 0) {
             running.decrementAndGet();

@@ -86,6 +86,7 @@ class SessionTransactionsTests {
                 seen,
                 node.readers,
                 new TransactionClient(HERE, seen, node.transactions, peers, threads, node.readers),
+                peers,
                 node.machine.rules().inForce(),
                 TransactionLimits.DEFAULT,
                 new RequestLog(Duration.ZERO));

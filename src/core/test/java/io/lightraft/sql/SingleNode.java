@@ -76,6 +76,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
                 readers,
                 new TransactionClient(
                         NodeId.of(0), this, transactions, (peer, json, timeout) -> new byte[0], Runnable::run, readers),
+                (peer, json, timeout) -> new byte[0],
                 machine.rules().inForce(),
                 limits,
                 requests);

@@ -23,6 +23,7 @@ public record User(String name, UserRole role, UserLimits limits) {
     public static void applyTo(Session session, HttpServletRequest request) {
         User user = of(request);
         session.usedBy(() -> describe(request));
+        session.forbidWrites(user != null && !user.mayWrite());
         session.limitTo(user == null ? UserLimits.NONE : user.limits());
     }
 

@@ -114,9 +114,7 @@ record StreamHandler(
     private void answer(
             HranaRequestBody body, ClientStream stream, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        User user = User.of(request);
         User.applyTo(stream.session, request);
-        stream.session.forbidWrites(user != null && !user.mayWrite());
         stream.session.useKey(request.getHeader(RequestOptions.KEY_HEADER));
         boolean closes = !keepsStreams || body.closes() || stream.isOver();
         String nextBaton = streams.newBaton();

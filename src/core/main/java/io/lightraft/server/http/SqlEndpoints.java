@@ -166,6 +166,7 @@ final class SqlEndpoints {
             work.callEngine(session, sink);
         } finally {
             answered.run();
+            engine.close(session);
         }
     }
 

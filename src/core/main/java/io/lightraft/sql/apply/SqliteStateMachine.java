@@ -47,6 +47,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     private final SqliteHashes hashes;
     private final WriteGate gate = new WriteGate();
     private final BatchApplier applier;
+    private volatile Runnable onApplied = () -> {};
 
     private SqliteStateMachine(OpenDatabase database) {
         this.database = database;
@@ -115,6 +116,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     /** Sets who is told of each row that an entry writes; see {@code WriteConnection.onRowWritten}. */
     public void onRowWritten(ObjLongConsumer<String> listener) {
         database.onRowWritten(listener);
+    }
+
+    /** Sets what to run when readers can see new entries or a new file. It must return at once. */
+    public void onApplied(Runnable listener) {
+        onApplied = listener;
     }
 
     public WriteGate writeGate() {
@@ -242,6 +248,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         } finally {
             applier.running.clear();
             gate.leave();
+            onApplied.run();
         }
     }
 
@@ -332,6 +339,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     public AppliedPosition replaceWith(Path copy) throws IOException {
         try {
             database.replaceWith(copy);
+            onApplied.run();
             return applied();
         } catch (SQLException e) {
             throw new NodeFault("can't replace " + file() + " with the snapshot: " + SqlErrors.message(e), e);

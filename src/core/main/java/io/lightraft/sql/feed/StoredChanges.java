@@ -35,7 +35,7 @@ public final class StoredChanges {
         boolean accept(Change change) throws E;
     }
 
-    /** Receives the rows of a table, with values as in a {@link Change}. None is omitted. */
+    /** Receives the rows of a table, with values as in a {@link Change}. */
     public interface RowHandler<E extends Exception> {
         void accept(Change.Layout layout, List<@Nullable Object> values) throws E;
     }
@@ -214,7 +214,8 @@ public final class StoredChanges {
                 while (rows.next()) {
                     List<@Nullable Object> row = RawStatements.row(select);
                     boolean byRowid = table.isKeyedByRowid(table.identityOf(row));
-                    handler.accept(table.layout(byRowid), RowCodec.withStrings(table.valuesOf(row, byRowid)));
+                    byte[] shortened = RowCodec.encodeRow(table.valuesOf(row, byRowid));
+                    handler.accept(table.layout(byRowid), RowCodec.withStrings(RowCodec.decode(shortened)));
                 }
             }
         }

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** A client's statement with its parsed text. It is parsed once, on arrival, and passed on in this form. */
 public record ParsedStatement(Statement statement, SqlText text) {
 
+    public static final String CHANGES_NOT_ALONE =
+            "PRAGMA changes can't run inside a transaction, or share a snapshot with other statements. Send it by itself";
+
     private static final String PRAGMA = "PRAGMA ";
     private static final SqlTexts TEXTS = new SqlTexts();
 
@@ -123,21 +126,21 @@ public record ParsedStatement(Statement statement, SqlText text) {
     public boolean fitsEntry() {
         return switch (kind()) {
             case WRITE, TEMPORARY, READ, NOTHING -> true;
-            case LOCAL_READ, SETTING, CONTROL, REFUSED -> false;
+            case LOCAL_READ, CHANGES, SETTING, CONTROL, REFUSED -> false;
         };
     }
 
-    /** Whether the statement writes nothing. */
+    /** Whether the statement writes nothing, and can share a snapshot with others. */
     public boolean onlyReads() {
         return switch (kind()) {
             case READ, LOCAL_READ, NOTHING -> true;
-            case WRITE, TEMPORARY, SETTING, CONTROL, REFUSED -> false;
+            case WRITE, TEMPORARY, CHANGES, SETTING, CONTROL, REFUSED -> false;
         };
     }
 
     /** Whether the statement is allowed in a query: it writes nothing, but may change a session setting. */
     boolean fitsQuery() {
-        return onlyReads() || kind() == Kind.SETTING;
+        return onlyReads() || kind() == Kind.SETTING || kind() == Kind.CHANGES;
     }
 
     /**

@@ -157,6 +157,8 @@ public final class StatementPlan {
             }
             if (kind == Kind.REFUSED) {
                 return statement;
+            } else if (kind == Kind.CHANGES) {
+                return statement.refused(SqlErrors.ERROR, ParsedStatement.CHANGES_NOT_ALONE);
             } else if (atomic && queryOnly && (kind == Kind.WRITE || kind == Kind.TEMPORARY)) {
                 return statement.refused(
                         SqlErrors.READONLY, "attempt to write a readonly database: PRAGMA query_only is on");

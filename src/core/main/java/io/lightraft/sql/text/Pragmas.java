@@ -130,6 +130,9 @@ final class Pragmas {
         if (answer != null) {
             return SqlText.of(answer, Kind.READ);
         }
+        if (name.equals("changes")) {
+            return SqlText.of(sql, Kind.CHANGES);
+        }
         if (name.equals("data_version")) {
             return SqlText.of(DATA_VERSION, Kind.LOCAL_READ);
         }

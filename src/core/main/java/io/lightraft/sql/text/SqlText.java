@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,8 @@ public record SqlText(
         READ,
         /** Only reads, but its answer may differ from node to node, so it can't be part of an entry. */
         LOCAL_READ,
+        /** Reads the change feed, and may wait for it. It never reaches SQLite. */
+        CHANGES,
         /** Sets something for the session. */
         SETTING,
         /** Begins or ends a transaction, or a savepoint in it. */
@@ -125,6 +128,15 @@ public record SqlText(
                 code,
                 0,
                 LockingClause.Lock.NONE);
+    }
+
+    /** Returns what a statement of the kind {@link Kind#CHANGES} asks for. */
+    public static String argumentOfChanges(SqlText text) {
+        return SqlLexer.tokens(text.sql).stream()
+                .dropWhile(token -> !token.isOther('=') && !token.isOther('('))
+                .filter(token -> token.kind() != Token.Kind.SEMICOLON)
+                .map(token -> token.isOther('=') || token.isOther('(') || token.isOther(')') ? "" : token.text())
+                .collect(Collectors.joining());
     }
 
     /** The text to show to people. */

@@ -59,6 +59,7 @@ final class ScriptedLeader implements AutoCloseable {
                 readers,
                 new TransactionClient(
                         NodeId.of(0), log, server, (peer, request, timeout) -> new byte[0], Runnable::run, readers),
+                (peer, json, timeout) -> new byte[0],
                 machine.rules().inForce(),
                 TransactionLimits.DEFAULT,
                 new RequestLog(Duration.ZERO));

@@ -1,0 +1,203 @@
+package io.lightraft.sql.feed.read;
+
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.feed.Position;
+import io.lightraft.sql.feed.StoredChanges;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.FeedPragma;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The queries of the feed's readers. Each needs a connection that is in a transaction. */
+final class FeedPages {
+
+    /** The size of a page that every reader can hold at the same time. */
+    static final int SMALL_BYTES = 24 << 10;
+
+    static final int LARGE_BYTES = 1 << 20;
+
+    /**
+     * What a reader asks for next. Readers at equal places get the same page.
+     *
+     * @param tables watched names; empty for all
+     */
+    record Place(Position after, List<String> tables, int limit) {}
+
+    /**
+     * Consecutive changes.
+     *
+     * @param more whether the feed may go on after {@code next} without another commit
+     * @param commits {@link FeedWaiters#commits} before the page was read
+     */
+    record Page(List<FeedEvent> events, int bytes, Place next, boolean more, long commits) {
+
+        /** Returns an empty page, after which its reader has to read for itself. */
+        static Page before(Place place) {
+            return new Page(List.of(), 0, place, true, 0);
+        }
+
+        /** Returns this page without its changes, for a reader that now wants at most this many. */
+        Page passed(int limit) {
+            return new Page(List.of(), 0, new Place(next.after, next.tables, limit), more, commits);
+        }
+
+        boolean isLarge() {
+            return bytes > 2 * SMALL_BYTES;
+        }
+    }
+
+    /** @param stored the consumer's position; null if it has none */
+    record Start(Place place, @Nullable Position stored) {}
+
+    private FeedPages() {}
+
+    static Start start(Connection connection, FeedQuery query) throws SQLException {
+        List<String> tables = tables(connection, query.tables());
+        StoredChanges changes = new StoredChanges(connection);
+        Position stored = stored(connection, query.consumer());
+        String after = query.after();
+        Position position;
+        if (after == null) {
+            position = stored == null ? changes.newest() : stored;
+        } else {
+            position = switch (after) {
+                case FeedQuery.NOW, FeedQuery.SNAPSHOT -> changes.newest();
+                case FeedQuery.OLDEST -> changes.oldest();
+                default -> parse(after);
+            };
+        }
+        if (!changes.isAvailable(position)) {
+            throw gone(position, after == null ? query.consumer() : null);
+        }
+        return new Start(new Place(position, tables, 1), stored);
+    }
+
+    private static Position parse(String after) {
+        try {
+            return Position.parse(after);
+        } catch (IllegalArgumentException e) {
+            throw FeedException.invalid(
+                    "after must be now, oldest, snapshot, or a position that the feed returned, such as 1042.02d1e6b0");
+        }
+    }
+
+    private static FeedException gone(Position position, @Nullable String consumer) {
+        String advice = consumer == null
+                ? "Read the tables again, with after=snapshot."
+                : "The consumer " + consumer + " has missed changes. To continue from the present, remove it: PRAGMA"
+                        + " consumed='" + consumer + " " + position + " -'";
+        return new FeedException(
+                FeedException.Reason.GONE,
+                "position is no longer available: " + position
+                        + " was trimmed, or is from another database or from before a restore. " + advice);
+    }
+
+    static @Nullable Position stored(Connection connection, @Nullable String consumer) throws SQLException {
+        StoredChanges.Consumer found = consumer == null ? null : new StoredChanges(connection).consumer(consumer);
+        return found == null ? null : found.position();
+    }
+
+    /**
+     * Returns the names under which tables are watched, sorted.
+     *
+     * @throws FeedException if one is not watched
+     */
+    static List<String> tables(Connection connection, List<String> asked) throws SQLException {
+        StoredChanges changes = new StoredChanges(connection);
+        if (!changes.exists()) {
+            throw FeedException.invalid(FeedPragma.NEEDS_UPGRADE);
+        }
+        List<String> watched = asked.isEmpty() ? List.of() : changes.watched();
+        Set<String> found = new TreeSet<>();
+        for (String given : asked) {
+            // Most URL encoders escape the commas between the names too.
+            for (String name : find(watched, given) == null ? given.split(",", -1) : new String[] {given}) {
+                String known = find(watched, name);
+                if (known == null) {
+                    throw notWatched(connection, name);
+                }
+                found.add(known);
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    private static @Nullable String find(List<String> watched, String name) {
+        String lower = AsciiCase.lower(name);
+        return watched.stream()
+                .filter(known -> AsciiCase.lower(known).equals(lower))
+                .findAny()
+                .orElse(null);
+    }
+
+    private static FeedException notWatched(Connection connection, String name) throws SQLException {
+        String query = "SELECT 1 FROM main.sqlite_schema WHERE type IN ('table', 'view') AND name = ? COLLATE NOCASE";
+        return FeedException.invalid(
+                Queries.list(connection, query, row -> 1, name).isEmpty()
+                        ? "no such table: " + name
+                        : "the table " + name + " is not watched. Run PRAGMA watch='" + name.replace("'", "''")
+                                + "' first");
+    }
+
+    /**
+     * Reads the changes at a place. The page ends with a transaction, unless its first one is too long.
+     *
+     * @param maxBytes the page ends with the change that reaches this size
+     */
+    static Page read(Connection connection, Place place, int maxBytes, long commits) throws SQLException {
+        StoredChanges changes = new StoredChanges(connection);
+        if (!place.tables.isEmpty() && !changes.watched().containsAll(place.tables)) {
+            tables(connection, place.tables);
+        }
+        class Collected {
+            final List<FeedEvent> events = new ArrayList<>();
+            int bytes;
+            int complete;
+            Position afterComplete = place.after;
+        }
+        Collected page = new Collected();
+        Position reached;
+        try {
+            reached = changes.read(place.after, place.tables, change -> {
+                FeedEvent event = ChangeJson.event(change);
+                page.events.add(event);
+                page.bytes += event.bytes();
+                if (change.last()) {
+                    page.complete = page.events.size();
+                    page.afterComplete = change.position();
+                }
+                return page.events.size() < place.limit && page.bytes < maxBytes;
+            });
+        } catch (StoredChanges.PositionUnavailable e) {
+            throw gone(place.after, null);
+        }
+        boolean cut = page.complete > 0 && page.complete < page.events.size();
+        Place next = new Place(cut ? page.afterComplete : reached, place.tables, place.limit);
+        List<FeedEvent> events = List.copyOf(cut ? page.events.subList(0, page.complete) : page.events);
+        return new Page(events, page.bytes, next, !next.after.equals(changes.newest()), commits);
+    }
+
+    /** Sends all rows of watched tables as one transaction. */
+    static void snapshot(Connection connection, List<String> tables, FeedEvent.Sink sink)
+            throws SQLException, IOException {
+        StoredChanges changes = new StoredChanges(connection);
+        List<FeedEvent> previous = new ArrayList<>(1);
+        for (String table : tables.isEmpty() ? changes.watched() : tables) {
+            changes.readTable(table, (layout, values) -> {
+                if (!previous.isEmpty()) {
+                    sink.accept(previous.remove(0));
+                }
+                previous.add(ChangeJson.snapshotRow(layout, values));
+            });
+        }
+        if (!previous.isEmpty()) {
+            sink.accept(previous.get(0).asLast());
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.lightraft.sql.feed.read;
+
+import io.lightraft.sql.feed.Position;
+import io.lightraft.sql.feed.StoredChanges;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The state of the feed and its consumers, for operators.
+ *
+ * @param oldest the oldest position that can be read from
+ * @param changes how many changes are kept
+ * @param bytes their size, as {@code changeBytes} counts it
+ */
+public record FeedReport(
+        List<String> tables, String oldest, String newest, long changes, long bytes, List<Consumer> consumers) {
+
+    /**
+     * A named consumer.
+     *
+     * @param storedAt when it last stored its position
+     * @param lag how many changes follow its position, of any table
+     * @param lagSeconds the age of the first of those that is still kept
+     * @param lost whether its position is no longer available, so that it can't continue
+     */
+    public record Consumer(String name, String position, String storedAt, long lag, double lagSeconds, boolean lost) {}
+
+    static FeedReport read(Connection connection, long nowMillis) throws SQLException {
+        StoredChanges changes = new StoredChanges(connection);
+        if (!changes.exists()) {
+            return new FeedReport(List.of(), Position.START.toString(), Position.START.toString(), 0, 0, List.of());
+        }
+        Position oldest = changes.oldest();
+        Position newest = changes.newest();
+        List<Consumer> consumers = new ArrayList<>();
+        for (StoredChanges.Consumer consumer : changes.consumers()) {
+            Position position = consumer.position();
+            Long next = changes.timeMillisAfter(position);
+            consumers.add(new Consumer(
+                    consumer.name(),
+                    position.toString(),
+                    ChangeJson.time(consumer.storedMillis()),
+                    Math.max(0, newest.number() - position.number()),
+                    next == null ? 0 : Math.max(0, nowMillis - next) / 1000.0,
+                    !changes.isAvailable(position)));
+        }
+        return new FeedReport(
+                changes.watched(),
+                oldest.toString(),
+                newest.toString(),
+                newest.number() - oldest.number(),
+                changes.bytes(),
+                consumers);
+    }
+}
