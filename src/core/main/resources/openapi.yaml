@@ -113,6 +113,58 @@ paths:
         "413": { $ref: "#/components/responses/TooLong" }
         "422": { $ref: "#/components/responses/KeyReused" }
         "503": { $ref: "#/components/responses/NotDone" }
+  /db/changes:
+    get:
+      tags: [SQL]
+      operationId: changes
+      x-role: read
+      summary: Streams the changes of watched tables, in commit order. See docs/http.md.
+      parameters:
+        - name: after
+          in: query
+          schema: { type: string, default: now }
+          description: A position, or now, oldest or snapshot.
+        - name: Last-Event-ID
+          in: header
+          schema: { type: string }
+          description: A position that takes the place of after.
+        - name: tables
+          in: query
+          schema: { type: string }
+          description: A comma-separated list of watched tables. The default is all of them.
+        - name: wait
+          in: query
+          schema: { type: string, default: 10s }
+          example: "0"
+          description: The time between heartbeats. With 0 the response ends once it has caught up.
+        - name: limit
+          in: query
+          schema: { type: integer, minimum: 1 }
+          description: Ends the response after this many changes.
+        - name: consumer
+          in: query
+          schema: { type: string }
+          description: Starts at this consumer's stored position, and claims its name. Requires the role write.
+        - name: holder
+          in: query
+          schema: { type: string }
+          description: A random id under which the claim outlives this request.
+        - name: release
+          in: query
+          schema: { type: boolean }
+          description: Ends the holder's claim instead of reading.
+      responses:
+        "200":
+          description: "One object per line, or per event with Accept: text/event-stream."
+          content:
+            application/x-ndjson:
+              schema: { $ref: "#/components/schemas/Change" }
+            text/event-stream: {}
+        default:
+          description: 400 for an invalid parameter or table, 410 for a position that is no longer available, 503 to retry.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Change" }
   /db/backup:
     get:
       tags: [Whole databases]
@@ -276,6 +328,48 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Transaction" }
+        default: { $ref: "#/components/responses/Problem" }
+  /admin/changes:
+    get:
+      tags: [Cluster]
+      operationId: changeFeed
+      x-role: read
+      summary: Lists the watched tables, the size of the change feed, and its consumers. Requires the role read.
+      parameters:
+        - $ref: "#/components/parameters/adminTimeout"
+      responses:
+        "200":
+          description: The change feed.
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  tables: { type: array, items: { type: string } }
+                  oldest: { type: string, description: The oldest position that can be read from. }
+                  newest: { type: string }
+                  changes: { type: integer, description: How many changes are kept. }
+                  bytes: { type: integer }
+                  consumers: { type: array, items: { $ref: "#/components/schemas/Consumer" } }
+        default: { $ref: "#/components/responses/Problem" }
+  /admin/changes/{consumer}:
+    delete:
+      tags: [Cluster]
+      operationId: removeConsumer
+      summary: Removes a named consumer, so that the feed no longer keeps changes for it.
+      parameters:
+        - name: consumer
+          in: path
+          required: true
+          schema: { type: string }
+          example: mail
+        - $ref: "#/components/parameters/adminTimeout"
+      responses:
+        "200":
+          description: The consumer as it was.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Consumer" }
         default: { $ref: "#/components/responses/Problem" }
   /admin/login:
     post:
@@ -1096,6 +1190,30 @@ components:
               instance: { type: string }
 
   schemas:
+    Change:
+      type: object
+      properties:
+        position: { type: [string, "null"], description: Where to resume. Null for the rows of a snapshot. }
+        index: { type: [integer, "null"], description: The log entry. }
+        time: { type: string, format: date-time }
+        last: { type: boolean, description: Whether the transaction ends here. }
+        table: { type: string }
+        op: { type: string, enum: [c, u, d, r, schema, reset, position, standby, released, error] }
+        key: { type: [array, "null"], items: { type: string }, description: The names of the key columns. }
+        before: { type: [object, "null"] }
+        after: { type: [object, "null"] }
+        stored: { type: string, description: "The consumer's stored position, or - if it has none." }
+        status: { type: integer }
+        error: { type: string }
+    Consumer:
+      type: object
+      properties:
+        name: { type: string }
+        position: { type: string }
+        storedAt: { type: string, format: date-time }
+        lag: { type: integer, description: "How many changes follow its position, of any table." }
+        lagSeconds: { type: number, description: The age of the first of them. }
+        lost: { type: boolean, description: Whether its position is no longer available. }
     Results:
       type: object
       required: [results]

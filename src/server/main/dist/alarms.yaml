@@ -26,6 +26,14 @@ groups:
         expr: lightraft_certificate_left_days < 14
         annotations: {summary: "the certificate in {{ $labels.file }} expires in less than 14 days"}
 
+      # Only if the change feed has named consumers. GET /admin/changes shows details.
+      - alert: LightraftConsumerLate
+        expr: min by (job, consumer) (lightraft_changes_consumer_lag_seconds) > 300
+        annotations: {summary: "the consumer {{ $labels.consumer }} is more than 5 minutes behind; restart it, or remove it if it is no longer used"}
+      - alert: LightraftConsumerLost
+        expr: min by (job, consumer) (lightraft_changes_consumer_lost) > 0
+        annotations: {summary: "the consumer {{ $labels.consumer }} has missed changes, and is stopped until it is removed"}
+
       # Only if lightraft.toml has [backup]. GET /admin/backup shows details.
       - alert: LightraftBackupLate
         expr: max(lightraft_backup_unsaved_seconds) > 300

@@ -15,6 +15,7 @@ import io.lightraft.server.NodeClient;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
+import io.lightraft.server.changes.ChangesApi;
 import io.lightraft.server.console.ClusterState;
 import io.lightraft.server.console.ClusterView;
 import io.lightraft.server.console.ConsolePages;
@@ -111,6 +112,7 @@ class HttpConfiguration {
             @Nullable Tls clientTls)
             throws IOException {
         List<Route> routes = new ArrayList<>(console == null ? List.of() : console.routes());
+        routes.add(new ChangesApi(database.changes(), login, clients).route());
         routes.addAll(hrana.routes());
         routes.addAll(HttpApi.routes(database, status, bodies, clients, backups, loads));
         BrowserGuard guard = new BrowserGuard(cluster.http().allowedOrigins(), cluster.httpHosts(), status);

@@ -98,8 +98,9 @@ public final class OpenApiDocument {
                     .as("%s answers %d with %s: %s", this, status, contentType, answer)
                     .isTrue();
             if (type.endsWith("json")) {
-                assertFields(
-                        JSON.readTree(answer), response.get("content").get(type).path("schema"));
+                JsonNode schema = response.get("content").get(type).path("schema");
+                (type.endsWith("ndjson") ? answer.lines().toList() : List.of(answer))
+                        .forEach(json -> assertFields(JSON.readTree(json), schema));
             }
         }
 

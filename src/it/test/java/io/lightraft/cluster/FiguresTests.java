@@ -36,6 +36,16 @@ class FiguresTests {
         cluster.startAll();
         leader = cluster.awaitLeader();
         cluster.http(leader).run("CREATE TABLE t(n INTEGER PRIMARY KEY)");
+        cluster.http(leader).run("CREATE TABLE orders(n)");
+        cluster.http(leader).run("PRAGMA watch='orders'");
+        addConsumer("idle");
+        await().atMost(LocalCluster.TIMEOUT)
+                .until(() -> figures(leader).containsKey("lightraft_changes_consumer_lost{consumer=\"idle\"}"));
+    }
+
+    private static void addConsumer(String name) throws IOException {
+        String position = cluster.http(leader).rows("PRAGMA changes").get(0).replaceAll("\\|.*", "");
+        cluster.http(leader).run("PRAGMA consumed='" + name + " - " + position + "'");
     }
 
     @AfterAll
@@ -84,6 +94,43 @@ class FiguresTests {
 
         assertThat(figures(asked)).containsEntry(writes, before + 2);
         assertThat(figures(other)).containsEntry(writes, beforeOfOther);
+    }
+
+    @Test
+    void aConsumerHasOneHolderAtAllPortsAndItsLagShowsUntilItIsRemoved() throws Exception {
+        int follower = (leader + 1) % 3;
+        int other = (leader + 2) % 3;
+        HranaClient hrana = new HranaClient(cluster);
+        addConsumer("mail");
+        try (NcClient holder = cluster.nc(follower)) {
+            holder.type("PRAGMA changes='consumer=mail&wait=60s';");
+            await().atMost(LocalCluster.TIMEOUT).until(() -> figures(follower).get("lightraft_changes_readers") == 1);
+            cluster.http(leader).run("INSERT INTO orders VALUES('first')");
+            assertThat(holder.answer()).contains("\"n\":\"first\"");
+            assertThat(hrana.run(other, "PRAGMA changes='consumer=mail'").toString())
+                    .contains("standby");
+        }
+        assertThat(hrana.run(other, "PRAGMA changes='consumer=mail&wait=10s'").toString())
+                .contains("first");
+
+        String lag = "lightraft_changes_consumer_lag{consumer=\"mail\"}";
+        await().atMost(LocalCluster.TIMEOUT)
+                .untilAsserted(() -> assertThat(figures(other)).containsEntry(lag, 1.0));
+        assertThat(figures(other).get("lightraft_changes_consumer_lag_seconds{consumer=\"mail\"}"))
+                .isPositive();
+        assertThat(cluster.http(other)
+                        .get("/admin/changes")
+                        .json()
+                        .at("/consumers/1")
+                        .toString())
+                .contains("\"name\":\"mail\"", "\"lag\":1", "\"lost\":false");
+
+        assertThat(cluster.http(follower).delete("/admin/changes/mail", "").status())
+                .isEqualTo(200);
+        assertThat(cluster.http(follower).delete("/admin/changes/mail", "").status())
+                .isEqualTo(404);
+        await().atMost(LocalCluster.TIMEOUT)
+                .untilAsserted(() -> assertThat(figures(other)).doesNotContainKey(lag));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.lightraft.app.meter.BackupMeters;
 import io.lightraft.app.meter.CertificateMeters;
 import io.lightraft.app.meter.ClientMeters;
 import io.lightraft.app.meter.DivergenceHealth;
+import io.lightraft.app.meter.FeedMeters;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
 import io.lightraft.app.meter.TransactionMeters;
@@ -22,6 +23,7 @@ import io.lightraft.server.http.actuator.ReadersHealth;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Instant;
@@ -65,6 +67,11 @@ class ManagementConfiguration {
             DurableLog log,
             SqliteStateMachine stateMachine) {
         return new StorageMeters(replica, snapshots, log, stateMachine.file());
+    }
+
+    @Bean
+    FeedMeters feedMeters(ChangeFeed feed) {
+        return new FeedMeters(() -> feed);
     }
 
     @Bean

@@ -2,6 +2,7 @@ package io.lightraft.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import javax.sql.DataSource;
@@ -71,7 +73,29 @@ class TransactionsEndpointTests {
             assertThat(post(endpoint, "remove", "{}").statusCode()).isEqualTo(400);
             assertThat(post(endpoint, "remove", "{\"nodeId\":7}").body()).contains("\"status\":409", "\"detail\"");
             assertThat(post(endpoint, "nonsense", "{}").statusCode()).isEqualTo(404);
+            connection.setAutoCommit(true);
+            assertConsumersAreShownAndRemoved(endpoint, statement, meters);
         }
+    }
+
+    private void assertConsumersAreShownAndRemoved(URI endpoint, Statement statement, MeterRegistry meters)
+            throws Exception {
+        statement.execute("CREATE TABLE orders(n)");
+        statement.execute("PRAGMA watch='orders'");
+        try (ResultSet end = statement.executeQuery("PRAGMA changes='consumer=mail&wait=10ms'")) {
+            assertThat(end.next()).isTrue();
+            statement.execute("PRAGMA consumed='mail - " + end.getString("position") + "'");
+        }
+        statement.execute("INSERT INTO orders VALUES(1)");
+
+        HttpRequest list = HttpRequest.newBuilder(endpoint.resolve("changes")).build();
+        assertThat(http.send(list, BodyHandlers.ofString()).body()).contains("\"name\":\"mail\"", "\"lagSeconds\":");
+        await().ignoreExceptions()
+                .until(() ->
+                        meters.get("lightraft.changes.consumer.lag").gauge().value() == 1);
+        assertThat(post(endpoint, "forget", "{\"consumer\":\"mail\"}").body()).contains("\"lag\":1", "\"forget\"");
+        assertThat(post(endpoint, "forget", "{\"consumer\":\"mail\"}").statusCode())
+                .isEqualTo(404);
     }
 
     private HttpResponse<String> rollBack(URI endpoint, String id) throws Exception {

@@ -4,14 +4,20 @@ import io.lightraft.common.FileSizes;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.ContentHashes;
+import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.MemberInfo;
 import io.lightraft.sql.Database;
+import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.activity.TransactionReport;
+import io.lightraft.sql.api.ReadLevel;
+import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.apply.RefusedStatements;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.feed.read.FeedReport;
 import io.lightraft.sql.transaction.TransactionServer;
 import java.time.Duration;
 import java.util.List;
@@ -93,6 +99,35 @@ public final class ClusterAdmin {
     /** Rolls a transaction back, and returns it; null if it is not open. Needs the leader. */
     public TransactionReport.@Nullable Transaction rollBack(UUID id) {
         return transactions.rollBack(id);
+    }
+
+    /** Reports on the change feed and its consumers. */
+    public FeedReport changes(Duration timeout) {
+        return database.changes().report(timeout);
+    }
+
+    /** Removes a named consumer of the change feed, and returns it; null if there is none. */
+    public FeedReport.@Nullable Consumer removeConsumer(String name, Duration timeout) {
+        Deadline deadline = Deadline.in(timeout);
+        while (true) {
+            FeedReport.Consumer found = changes(timeout).consumers().stream()
+                    .filter(consumer -> consumer.name().equals(name))
+                    .findAny()
+                    .orElse(null);
+            if (found == null) {
+                return null;
+            }
+            try (SqlSession sql = new SqlSession(database, new ReadOptions(ReadLevel.LINEARIZABLE, null, timeout))) {
+                sql.run("PRAGMA consumed='" + found.name() + " " + found.position() + " -'");
+                return found;
+            } catch (SqlFailure e) {
+                boolean moved = String.valueOf(e.getMessage()).contains("position has moved");
+                if (!moved || deadline.hasPassed()) {
+                    throw new ReplicaException.Rejected(
+                            moved ? "the consumer keeps moving. Stop it, then retry." : String.valueOf(e.getMessage()));
+                }
+            }
+        }
     }
 
     Snapshot takeSnapshot(Duration timeout) {

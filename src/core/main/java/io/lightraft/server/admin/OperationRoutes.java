@@ -44,6 +44,8 @@ record OperationRoutes(ClusterAdmin admin) {
                 new AdminRoute(POST, "skip", false, this::skip),
                 new AdminRoute(DELETE, "skip/{index}", false, this::allow),
                 new AdminRoute(POST, "verify", false, call -> admin.verify(call.timeoutOr(VERIFY_TIMEOUT))),
+                new AdminRoute(GET, "changes", false, call -> admin.changes(call.timeout())),
+                new AdminRoute(DELETE, "changes/{consumer}", false, this::removeConsumer),
                 new AdminRoute(GET, "transactions", true, call -> admin.transactions()),
                 new AdminRoute(DELETE, "transactions/{id}", true, this::rollBack));
     }
@@ -73,6 +75,15 @@ record OperationRoutes(ClusterAdmin admin) {
                     + " are refused. See GET /admin/skip.");
         }
         return admin.skipped();
+    }
+
+    private Object removeConsumer(AdminRequest request) {
+        Object removed = admin.removeConsumer(request.path("consumer"), request.timeout());
+        if (removed == null) {
+            throw new ResponseStatusException(
+                    HttpStatus.NOT_FOUND, "there is no such consumer. GET /admin/changes lists them.");
+        }
+        return removed;
     }
 
     private Transaction rollBack(AdminRequest request) {

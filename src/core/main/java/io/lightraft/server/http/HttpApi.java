@@ -59,6 +59,7 @@ public final class HttpApi {
                 // The console needs these for every user.
                 new Route("/admin/cluster", UserRole.METRICS, management),
                 new Route("/admin/login", UserRole.METRICS, management),
+                new Route("/admin/changes", UserRole.READ, management),
                 new Route("/admin/slow", UserRole.READ, management),
                 new Route("/admin/transactions", UserRole.READ, management));
     }

@@ -10,6 +10,7 @@ import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.TestUsers;
+import io.lightraft.server.changes.ChangesApi;
 import io.lightraft.server.http.actuator.ActuatorConfiguration;
 import io.lightraft.sql.HookedEngine;
 import io.lightraft.sql.SingleNode;
@@ -18,6 +19,7 @@ import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,12 +78,15 @@ abstract class HttpApiTestBase {
                 clients,
                 new Backups(node.database, node.machine, scratch),
                 new Loads(node.database, node.machine, scratch, new DiskSpaceOnNodes(List::of)));
+        Login nobody = new Login(TestUsers.of(null));
+        routes = new ArrayList<>(routes);
+        routes.add(new ChangesApi(node.database.changes(), nobody, clients).route());
         HttpListener listener = new HttpListener(
                 "127.0.0.1",
                 0,
                 NodeId.of(0),
                 new BrowserGuard(List.of("https://app.example"), List.of("n"), status),
-                new Login(TestUsers.of(null)),
+                nobody,
                 clients,
                 routes,
                 null);

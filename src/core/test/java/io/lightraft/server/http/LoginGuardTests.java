@@ -99,7 +99,7 @@ class LoginGuardTests extends HttpApiTestBase {
     void letsInWhoMayDoWhatAPathIsForAndNobodyElse() throws IOException {
         assertThat(guarded).extracting(Route::role).contains(UserRole.values());
         for (Route route : guarded) {
-            String path = route.path().replace("*", "");
+            String path = route.path().replace("*", "") + "?wait=0"; // or the change feed would never end
             if (route.role() == UserRole.ANYBODY) {
                 assertThat(status(path, "")).as(path).isNotIn(401, 403);
                 continue;

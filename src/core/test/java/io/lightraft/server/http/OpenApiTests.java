@@ -23,7 +23,7 @@ class OpenApiTests extends HttpApiTestBase {
         for (Route route : routes) {
             String path = route.path().replace("*", "");
             for (String method : List.of("GET", "POST", "PUT", "PATCH", "DELETE")) {
-                if (http.send(method + " " + path + " HTTP/1.1", "", "").status() != 405) {
+                if (http.send(method + " " + path + "?wait=0 HTTP/1.1", "", "").status() != 405) {
                     served.add(method + " " + path);
                 }
             }

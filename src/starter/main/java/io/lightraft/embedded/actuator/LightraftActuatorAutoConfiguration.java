@@ -2,6 +2,7 @@ package io.lightraft.embedded.actuator;
 
 import io.lightraft.app.meter.BackupMeters;
 import io.lightraft.app.meter.DivergenceHealth;
+import io.lightraft.app.meter.FeedMeters;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
 import io.lightraft.app.meter.TransactionMeters;
@@ -19,6 +20,7 @@ import io.lightraft.server.http.actuator.BackupHealth;
 import io.lightraft.server.http.actuator.ReadersHealth;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
@@ -117,6 +119,11 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
             return node.part(ContinuousBackup.class) == null
                     ? registry -> {}
                     : new BackupMeters(() -> node.part(ContinuousBackup.class));
+        }
+
+        @Bean
+        FeedMeters lightraftFeedMeters(EmbeddedNode node) {
+            return new FeedMeters(() -> node.part(ChangeFeed.class));
         }
 
         @Bean

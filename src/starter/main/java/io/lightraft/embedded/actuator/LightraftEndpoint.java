@@ -38,6 +38,8 @@ import tools.jackson.databind.json.JsonMapper;
  * POST /actuator/lightraft/backups                makes and verifies a database copy for it
  * GET  /actuator/lightraft/transactions           the open transactions
  * POST /actuator/lightraft/rollback {"id": "…"}     ends one of them
+ * GET  /actuator/lightraft/changes                the change feed and its consumers
+ * POST /actuator/lightraft/forget   {"consumer": "mail"}   removes a consumer
  * POST /actuator/lightraft/verify                 compares the content of all nodes
  * POST /actuator/lightraft/leader   {"nodeId": 1}   transfers leadership
  * POST /actuator/lightraft/remove   {"nodeId": 2}   removes a node
@@ -66,16 +68,18 @@ public final class LightraftEndpoint {
     }
 
     /**
-     * Downloads a backup of the database, lists the transactions, or returns the continuous backup's status.
+     * Downloads a backup of the database, or reports on the transactions, the change feed or the continuous backup.
      *
      * @return null (a 404) for any other path, and for a backup if the node is not running
      */
     @ReadOperation(produces = {"application/octet-stream", "application/json"})
     public @Nullable Object read(@Selector String what) throws IOException {
-        if (what.equals("transactions") || what.equals("backups")) {
-            WebEndpointResponse<?> reply = attempt(() -> what.equals("backups")
-                    ? backups(false)
-                    : reply(200, part(EmbeddedAdmin.class).transactions(TIMEOUT)));
+        if (List.of("transactions", "changes", "backups").contains(what)) {
+            WebEndpointResponse<?> reply = attempt(() -> switch (what) {
+                case "backups" -> backups(false);
+                case "changes" -> reply(200, part(ClusterAdmin.class).changes(TIMEOUT));
+                default -> reply(200, part(EmbeddedAdmin.class).transactions(TIMEOUT));
+            });
             return new WebEndpointResponse<>(reply.getBody(), reply.getStatus(), MimeTypeUtils.APPLICATION_JSON);
         }
         Backups backups = node.part(Backups.class);
@@ -92,6 +96,7 @@ public final class LightraftEndpoint {
      * @param missing the nodes that can no longer report whether they applied that entry. Written as {@code 1,2},
      *     because an endpoint takes no lists.
      * @param id the transaction to roll back
+     * @param consumer the consumer of changes to remove
      */
     @WriteOperation
     public WebEndpointResponse<?> run(
@@ -99,7 +104,8 @@ public final class LightraftEndpoint {
             @Nullable Integer nodeId,
             @Nullable Long index,
             @Nullable String missing,
-            @Nullable UUID id) {
+            @Nullable UUID id,
+            @Nullable String consumer) {
         return attempt(() -> switch (operation) {
             case "verify" -> reply(200, part(ClusterAdmin.class).verify(TIMEOUT));
             case "backups" -> backups(true);
@@ -113,8 +119,14 @@ public final class LightraftEndpoint {
                         : reply(200, onEntry(operation, index, missing), new Done(operation, null, index));
             case "rollback" ->
                 id == null ? refusal(400, "the transaction id is missing. Send {\"id\": \"…\"}") : rollBack(id);
+            case "forget" ->
+                consumer == null
+                        ? refusal(400, "the consumer is missing. Send {\"consumer\": \"mail\"}")
+                        : forget(consumer);
             default ->
-                refusal(404, "unknown operation. Use verify, backups, leader, add, remove, skip, allow or rollback.");
+                refusal(
+                        404,
+                        "unknown operation. Use verify, backups, leader, add, remove, skip, allow, rollback or forget.");
         });
     }
 
@@ -157,6 +169,13 @@ public final class LightraftEndpoint {
         return ended == null
                 ? refusal(404, "transaction " + id + " is not open. It may have ended already.")
                 : reply(200, ended, new Done("rollback", null, null));
+    }
+
+    private WebEndpointResponse<?> forget(String consumer) {
+        Object removed = part(ClusterAdmin.class).removeConsumer(consumer, TIMEOUT);
+        return removed == null
+                ? refusal(404, "there is no such consumer. GET /actuator/lightraft/changes lists them.")
+                : reply(200, removed, new Done("forget", null, null));
     }
 
     private static List<NodeId> nodeIds(String text) {

@@ -1,0 +1,114 @@
+package io.lightraft.server.changes;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.server.ClientWatch;
+import io.lightraft.server.access.Login;
+import io.lightraft.server.access.Route;
+import io.lightraft.server.access.TooManyLoginsException;
+import io.lightraft.server.access.User;
+import io.lightraft.server.access.UserRole;
+import io.lightraft.server.access.UsersUnknownException;
+import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.feed.read.ChangeFeed;
+import io.lightraft.sql.feed.read.FeedClient;
+import io.lightraft.sql.feed.read.FeedException;
+import io.lightraft.sql.feed.read.FeedQuery;
+import io.lightraft.sql.feed.read.FeedReader;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * Answers {@code GET /db/changes}: checks the request, runs its {@link ChangeStream}, and reports why that ended.
+ *
+ * @param stallTime how long a consumer has to store a position after it was sent changes
+ */
+public record ChangesApi(ChangeFeed feed, Login login, ClientWatch clients, Duration stallTime) {
+
+    private static final Duration HEARTBEAT = Duration.ofSeconds(10);
+
+    /** The client's login is no longer valid. */
+    private static final class LoggedOut extends RuntimeException {
+        LoggedOut() {
+            super("the login is no longer valid. Log in again.", null, false, false);
+        }
+    }
+
+    public ChangesApi(ChangeFeed feed, Login login, ClientWatch clients) {
+        this(feed, login, clients, Duration.ofSeconds(30));
+    }
+
+    public Route route() {
+        return new Route("/db/changes", UserRole.READ, this::handle);
+    }
+
+    private void handle(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        if (!request.getMethod().equals("GET")) {
+            response.setStatus(HttpServletResponse.SC_METHOD_NOT_ALLOWED);
+            return;
+        }
+        String accept = Objects.requireNonNullElse(request.getHeader("Accept"), "");
+        EventWriter out =
+                new EventWriter(response, accept.toLowerCase(Locale.ROOT).contains("text/event-stream"));
+        try (FeedClient client = feed.newClient()) {
+            answer(request, client, out);
+        } catch (FeedException e) {
+            int status = switch (e.reason()) {
+                case INVALID -> HttpServletResponse.SC_BAD_REQUEST;
+                case GONE -> HttpServletResponse.SC_GONE;
+                case FORBIDDEN -> HttpServletResponse.SC_FORBIDDEN;
+                case CANCELLED -> HttpServletResponse.SC_SERVICE_UNAVAILABLE;
+            };
+            out.fail(status, String.valueOf(e.getMessage()));
+        } catch (LoggedOut e) {
+            out.fail(HttpServletResponse.SC_UNAUTHORIZED, String.valueOf(e.getMessage()));
+        } catch (ReplicaException | UsersUnknownException e) {
+            out.fail(HttpServletResponse.SC_SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void answer(HttpServletRequest request, FeedClient client, EventWriter out) throws IOException {
+        FeedQuery given = FeedQuery.parse(Objects.requireNonNullElse(request.getQueryString(), ""));
+        String resumed = request.getHeader("Last-Event-ID");
+        FeedQuery query = resumed == null || resumed.isEmpty() ? given : given.withAfter(resumed);
+        checkLogin(request, query);
+        if (query.release()) {
+            out.write(feed.release(client, query));
+            return;
+        }
+        clients.checkCapacity();
+        Duration wait = Objects.requireNonNullElse(query.waitTime(), HEARTBEAT);
+        try (FeedReader reader = feed.open(client, query, !wait.isZero(), ReadOptions.DEFAULT.timeout())) {
+            Runnable answered = clients.watch(request, reader::cancel);
+            try {
+                new ChangeStream(reader, query, wait, stallTime, out, () -> checkLogin(request, query)).run();
+            } finally {
+                answered.run();
+            }
+        }
+    }
+
+    /** Checks the login again: a stream can outlive its user, its token or its role. */
+    private void checkLogin(HttpServletRequest request, FeedQuery query) {
+        if (!login.isNeeded()) {
+            return;
+        }
+        String header = request.getHeader("Authorization");
+        User user;
+        try {
+            user = header == null ? null : login.byHeader(header, request.getRemoteAddr());
+        } catch (TooManyLoginsException e) {
+            throw new LoggedOut();
+        }
+        if (user == null) {
+            throw new LoggedOut();
+        } else if (!user.role().includes(UserRole.READ)) {
+            throw new FeedException(
+                    FeedException.Reason.FORBIDDEN, user.name() + " no longer has the role read, which changes need.");
+        }
+        ChangeFeed.checkRole(query, user.mayWrite());
+    }
+}

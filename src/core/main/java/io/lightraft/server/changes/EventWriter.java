@@ -1,0 +1,106 @@
+package io.lightraft.server.changes;
+
+import io.lightraft.sql.feed.read.FeedEvent;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.JsonStringEncoder;
+
+/**
+ * Writes the feed to a response, one JSON object per line or per server-sent event. Changes are unnamed events, so they
+ * are all that {@code onmessage} gets. Every other event is named after its {@code op}.
+ */
+final class EventWriter {
+
+    private final HttpServletResponse response;
+    private final boolean events;
+    private boolean begun;
+
+    /** @param events whether to write server-sent events */
+    EventWriter(HttpServletResponse response, boolean events) {
+        this.response = response;
+        this.events = events;
+    }
+
+    void write(FeedEvent event) throws IOException {
+        StringBuilder json = new StringBuilder("{");
+        text(json, "position", event.position());
+        if (event.table() == null) {
+            text(json, "op", event.op());
+            text(json, "stored", event.before());
+            send(event.op(), event.position(), json);
+            return;
+        }
+        if (event.position() == null) {
+            raw(json, "position", null);
+        }
+        raw(json, "index", event.index());
+        text(json, "time", event.time());
+        raw(json, "last", event.last());
+        text(json, "table", event.table());
+        text(json, "op", event.op());
+        raw(json, "key", event.key());
+        raw(json, "before", event.before());
+        raw(json, "after", event.after());
+        send(null, event.position(), json);
+    }
+
+    /** Ends the response with an error: as its status, or as its last line once it has begun. */
+    void fail(int status, String message) throws IOException {
+        StringBuilder json = new StringBuilder("{");
+        text(json, "op", "error");
+        raw(json, "status", status);
+        text(json, "error", message);
+        boolean temporary = status == HttpServletResponse.SC_SERVICE_UNAVAILABLE;
+        // An EventSource gives up for good at any status but 200.
+        if (begun || events && temporary) {
+            send("error", null, json);
+            return;
+        }
+        response.setStatus(status);
+        response.setContentType("application/json");
+        if (temporary) {
+            response.setHeader("Retry-After", "1");
+        }
+        print(json.append("}\n"));
+    }
+
+    void flush() throws IOException {
+        response.flushBuffer();
+    }
+
+    private void send(@Nullable String name, @Nullable String id, StringBuilder json) throws IOException {
+        if (!begun) {
+            begun = true;
+            response.setContentType(events ? "text/event-stream" : "application/x-ndjson");
+            response.setHeader("Cache-Control", "no-store");
+            response.setHeader("X-Accel-Buffering", "no"); // or nginx would hold the events back
+            print(events ? "retry: 1000\n" : "");
+        }
+        if (events) {
+            print((name == null ? "" : "event: " + name + "\n") + (id == null ? "" : "id: " + id + "\n") + "data: ");
+        }
+        print(json.append(events ? "}\n\n" : "}\n"));
+    }
+
+    private void print(CharSequence text) throws IOException {
+        response.getOutputStream().write(text.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void text(StringBuilder json, String name, @Nullable String value) {
+        if (value != null) {
+            JsonStringEncoder.getInstance()
+                    .quoteAsString(value, field(json, name).append('"'));
+            json.append('"');
+        }
+    }
+
+    private static void raw(StringBuilder json, String name, @Nullable Object value) {
+        field(json, name).append(value);
+    }
+
+    private static StringBuilder field(StringBuilder json, String name) {
+        return json.append(json.length() > 1 ? ",\"" : "\"").append(name).append("\":");
+    }
+}
