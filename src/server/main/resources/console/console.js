@@ -121,7 +121,7 @@ export async function send(path, { method = 'GET', body, signal, within, authori
   if (known) {
     headers.Authorization = known
   }
-  const text = body === undefined ? undefined : JSON.stringify(body)
+  const text = body === undefined || body instanceof Blob ? body : JSON.stringify(body)
   const limit = within ? AbortSignal.timeout(within) : signal
   const response = await fetch(`../${path}`, { method, headers, body: text, signal: limit, cache: 'no-store', keepalive }).catch(lost)
   if (response.status === 401 && !authorization) {

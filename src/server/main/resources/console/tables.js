@@ -1,6 +1,7 @@
 // What there is in the database: tables, their columns and indexes, which refers to which, and the first rows.
 import { h, isDown, may, plural, read, sentence, svg } from './console.js'
 import { SHORT_BYTES, grid } from './grid.js'
+import { importButton } from './import.js'
 
 const FIRST_ROWS = 50
 const LONGEST = 300
@@ -14,7 +15,8 @@ const link = name => `#tables/${encodeURIComponent(name)}`
 export default function tables(root) {
   const filter = h('input', { type: 'search', placeholder: 'Find a table', 'aria-label': 'Find a table', input: list })
   const names = h('ul')
-  const side = h('nav.side', { 'aria-label': 'Tables' }, filter, names)
+  const importer = () => may('write') && importButton(name => { location.hash = link(name); return load().then(() => show(name)) })
+  const side = h('nav.side', { 'aria-label': 'Tables' }, filter, names, importer())
   const detail = h('div.detail')
   root.append(side, detail)
   let schema = { tables: [], keys: [], indexes: [] }
@@ -54,7 +56,7 @@ export default function tables(root) {
       detail.replaceChildren(h('div.card.empty', null, h('h1', null, 'No tables yet'),
         h('p.muted', null, isDown() ? 'Tables can’t be created while the cluster accepts no writes.'
           : may('write') ? 'The SQL editor has an example to start from.' : 'Creating a table requires the role write.'),
-        may('write') && !isDown() && h('a.button', { href: '#sql' }, 'Create a table')))
+        may('write') && !isDown() && [h('a.button', { href: '#sql' }, 'Create a table'), ' ', importer()]))
     } else if (!table) {
       detail.replaceChildren(h('div.card', null, h('h1', null, counted(schema.tables)), drawing(schema, schema.tables)))
     } else {

@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** Tests the console in a browser while nodes stop and start. */
@@ -125,6 +126,24 @@ class ConsoleTests extends ConsoleCluster {
         page("tables/exact");
         browser.see(".detail td.number", "9007199254740993");
         browser.see(".detail td.blob", "x'00ff10'");
+    }
+
+    @Test
+    void importsAFile(@TempDir Path folder) throws Exception {
+        cluster.http(0).run("DROP TABLE IF EXISTS prices");
+        page("tables");
+        browser.press("Import a file");
+        browser.see("#import-file")
+                .sendKeys(Files.writeString(folder.resolve("prices.csv"), "a;b\nx;1,234\n")
+                        .toString());
+        browser.see("dialog button.primary").click();
+        browser.see("dialog .problem", "--decimal");
+        browser.see("#import-decimal").sendKeys("comma");
+        browser.see("dialog button.primary").click();
+
+        browser.see("dialog", "Imported 1 row into prices.");
+        browser.see(".detail td.number", "1.234");
+        browser.assertNothingViolatedThePolicy();
     }
 
     @Test

@@ -40,6 +40,7 @@ public final class ConsolePages {
             "transactions.js",
             "error.js",
             "grid.js",
+            "import.js",
             "plan.js",
             "plot.js",
             "result.js",

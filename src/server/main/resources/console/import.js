@@ -1,0 +1,49 @@
+// The dialog that imports a file into a table.
+import { ask, confirm, h, plural, sentence } from './console.js'
+
+/** The options of /db/import, which its messages name as they are on the command line. */
+const OPTIONS = {
+  header: [['true', 'yes (--header)'], ['false', 'no (--no-header)']],
+  decimal: [['point', 'point: 1,234.5'], ['comma', 'comma: 1.234,5']],
+  format: ['csv', 'tsv', 'json', 'ndjson', 'sqlite'].map(name => [name, name]),
+  'ignore-unknown': [['true', 'yes']],
+  delimiter: 'one character, or tab',
+  quote: 'one character, or none',
+  skip: 'number of lines',
+  encoding: 'such as windows-1250',
+  null: 'text that stands for NULL',
+  text: 'columns to keep as text',
+  key: 'JSON key that holds the rows'
+}
+
+const field = (name, label, control) => [h('label', { for: `import-${name}` }, label), Object.assign(control, { id: `import-${name}`, name })]
+
+const option = ([name, hint]) => field(name, `--${name}`, Array.isArray(hint)
+  ? h('select', null, [['', 'default'], ...hint].map(([value, text]) => h('option', { value }, text)))
+  : h('input', { placeholder: hint }))
+
+/** @param done is called with the name of the first table that was imported */
+export const importButton = done => h('button', { type: 'button', click: () => open(done) }, 'Import a file')
+
+function open(done) {
+  const file = h('input', { type: 'file', required: true })
+  const options = h('details', null, h('summary', null, 'Options'), Object.entries(OPTIONS).map(option))
+  const content = h('div', null, field('file', 'File', file),
+    field('table', 'Table', h('input', { placeholder: 'named after the file' })), options)
+  confirm({
+    title: 'Import a file',
+    text: 'Creates or fills a table from CSV, TSV, JSON or NDJSON, or adds the tables of a SQLite file. All rows are imported, or none.',
+    content,
+    button: 'Import',
+    act: async () => {
+      const query = new URLSearchParams({ name: file.files[0].name })
+      content.querySelectorAll('input, select').forEach(input => input !== file && input.value && query.set(input.name, input.value))
+      const { tables, notes } = await ask(`db/import?${query}`, { method: 'POST', body: file.files[0] }).catch(e => {
+        options.open ||= e.message.includes(' --')
+        throw e.status ? e : new Error(`${e.message}. Check whether the rows were imported before retrying`)
+      })
+      done(tables[0].name).catch(() => {}) // the rows are in, even if they can’t be shown
+      return [...tables.map(table => `Imported ${plural(table.rows, 'row')} into ${table.name}.`), ...notes.map(sentence)].join(' ')
+    }
+  })
+}
