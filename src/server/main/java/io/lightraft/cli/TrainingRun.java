@@ -7,6 +7,8 @@ import io.lightraft.cli.command.Subcommand;
 import io.lightraft.common.HttpClients;
 import io.lightraft.node.api.Deadline;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -83,11 +85,19 @@ public final class TrainingRun extends Subcommand {
                             () -> use(http, urls[client % NODES], end), task -> new Thread(task).start()))
                     .toList()
                     .forEach(CompletableFuture::join);
+            importFile(file);
             return ExitCode.DONE;
         } finally {
             launcher.stop();
             FileSystemUtils.deleteRecursively(directory);
         }
+    }
+
+    /** Commands start from the same archive as nodes. */
+    private static void importFile(Path config) throws IOException {
+        Path rows = Files.writeString(config.resolveSibling("rows.csv"), "id,name\n1,a\n");
+        PrintStream ignored = new PrintStream(OutputStream.nullOutputStream());
+        Commands.run(ignored, ignored, name -> null, "import", "--lightraft.config=" + config, rows.toString());
     }
 
     /** Sends typical application requests until the time is up. */

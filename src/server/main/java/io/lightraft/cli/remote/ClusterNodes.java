@@ -50,6 +50,11 @@ record ClusterNodes(List<String> addresses, @Nullable String ca) {
         return new ClusterNodes(addresses, tls == null || tls.ca() == null ? null : String.valueOf(tls.ca()));
     }
 
+    boolean hasHttps() {
+        return addresses.stream()
+                .anyMatch(address -> address.strip().regionMatches(true, 0, "https:", 0, "https:".length()));
+    }
+
     private static HostPort reachable(HostPort address) {
         return address.isWildcard() ? new HostPort("localhost", address.port()) : address;
     }

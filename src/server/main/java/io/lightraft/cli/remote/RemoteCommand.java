@@ -13,8 +13,10 @@ import java.net.ConnectException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLHandshakeException;
+import okhttp3.ConnectionSpec;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
@@ -63,8 +65,11 @@ public abstract class RemoteCommand extends Subcommand {
         ca = ca == null ? nodes.ca() : ca;
         OkHttpClient client;
         try {
-            client = HttpsSockets.install(HttpClients.builder(Duration.ofSeconds(10)), ca)
-                    .build();
+            OkHttpClient.Builder builder = HttpClients.builder(Duration.ofSeconds(10));
+            // Setting up TLS takes a quarter of a command's startup.
+            client = ca == null && !nodes.hasHttps()
+                    ? builder.connectionSpecs(List.of(ConnectionSpec.CLEARTEXT)).build()
+                    : HttpsSockets.install(builder, ca).build();
         } catch (GeneralSecurityException e) {
             throw new IOException(FileErrors.reason(e), e);
         }

@@ -50,7 +50,10 @@ final class TransferProgress extends FilterInputStream {
         soFar += Math.max(0, more);
         complete = more < 0 || soFar == bytes;
         boolean ends = shown && complete;
-        if (ends || System.nanoTime() - nextNanoTime > 0) {
+        if (soFar == Math.max(0, more)) {
+            nextNanoTime = System.nanoTime() + INTERVAL_NANOS; // connecting doesn't count
+        }
+        if (ends || !complete && System.nanoTime() - nextNanoTime > 0) {
             nextNanoTime = System.nanoTime() + INTERVAL_NANOS;
             shown = !ends;
             out.print("\r" + (soFar >> 20) + (bytes < 0 ? "" : " of " + (bytes >> 20)) + " MiB" + (ends ? "\n" : ""));
