@@ -298,6 +298,7 @@ class ArchitectureTests {
                     ROOT + "sql..",
                     ROOT + "backup.dump..",
                     ROOT + "backup.undo..",
+                    ROOT + "backup.imports..",
                     ROOT + "node.storage..",
                     ROOT + "jdbc..",
                     ROOT + "embedded..")

@@ -16,6 +16,8 @@ final class ColumnTypes {
     private static final Pattern LOCAL_DATE = Pattern.compile(
             "(\\d\\d?([./-])\\d\\d?\\2\\d{4}|\\d{4}/\\d\\d?/\\d\\d?|\\d\\d?[ -]\\p{L}{3,9}[ -]\\d{4})( .*)?");
 
+    private static final Pattern AMOUNT = Pattern.compile("-?\\p{Sc}\\h?-?\\d[\\d.,]*|-?\\d[\\d.,]*\\h?[\\p{Sc}%]");
+
     /**
      * @param type for a new column
      * @param conversion the style in which numbers are parsed; null to leave the values as they are
@@ -39,6 +41,9 @@ final class ColumnTypes {
     /** The style that some columns prove, unless others prove the opposite. */
     private final @Nullable NumberStyle styleOfFile;
 
+    /** Whether a column with fractions has thousands separators, which makes them likely in the others too. */
+    private final boolean groupsDigits;
+
     /** @param delimiter of a CSV file; null if the values have their own types */
     ColumnTypes(ImportOptions options, @Nullable Character delimiter, List<ColumnProfile> profiles) {
         this.options = options;
@@ -49,6 +54,10 @@ final class ColumnTypes {
                 .distinct()
                 .toList();
         styleOfFile = proven.size() == 1 ? proven.get(0) : null;
+        groupsDigits = profiles.stream().anyMatch(profile -> {
+            NumberStyle style = profile.provenStyle();
+            return style != null && profile.in(style).grouped != null;
+        });
     }
 
     /** @param existing the column that is filled; null for a new one */
@@ -80,7 +89,7 @@ final class ColumnTypes {
                                 + " comma to name the decimal mark, or --text " + shown(name));
             }
         } else if (style == null) {
-            style = NumberStyle.POINT;
+            style = profile.isPlain || styleOfFile == null ? NumberStyle.POINT : styleOfFile;
         }
         boolean byAffinity = profile.isPlain && style == NumberStyle.POINT && (numeric || existing == null);
         Reading reading = profile.in(style);
@@ -103,10 +112,10 @@ final class ColumnTypes {
     /** Returns a value that could as well be a list, a phone number or an IP address. */
     private @Nullable Sample doubtful(ColumnProfile profile, NumberStyle style) {
         Reading reading = profile.in(style);
-        if (style == NumberStyle.COMMA && Objects.equals(delimiter, ',')) {
+        if (style == NumberStyle.COMMA && reading.hasFractions && Objects.equals(delimiter, ',')) {
             return Objects.requireNonNullElse(profile.in(NumberStyle.POINT).other, profile.first);
         }
-        return reading.hasFractions ? null : reading.grouped;
+        return reading.hasFractions || groupsDigits && style == styleOfFile ? null : reading.grouped;
     }
 
     private static Decision ofTyped(String column, ColumnProfile profile, TargetTable.@Nullable Column existing) {
@@ -138,6 +147,8 @@ final class ColumnTypes {
                 && LOCAL_DATE.matcher(profile.first.text()).matches()) {
             return column + " keeps its dates as they are written: " + profile.first
                     + ". SQLite sorts and computes only with dates like 2024-01-31.";
+        } else if (profile.first != null && AMOUNT.matcher(profile.first.text()).matches()) {
+            return column + " is text, as its numbers have a unit: " + profile.first + ".";
         }
         return null;
     }

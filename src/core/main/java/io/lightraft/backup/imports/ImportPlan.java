@@ -48,13 +48,25 @@ final class ImportPlan {
      */
     record Rows(String table, Map<String, String> values, long first, long last, Location location) {}
 
-    void insert(ImportStep.Kind kind, Rows rows) {
+    /**
+     * Lets the next insert run faster, if the table is an ordinary one whose rowids are small, and no trigger writes
+     * elsewhere. The nodes check that when they get there, as the database may change until then.
+     */
+    void expectSmallRowids(String table) {
+        steps.add(new ImportStep(ImportStep.Kind.UNWATCHED_IF, """
+        SELECT 1 FROM main.sqlite_schema WHERE name = '%s' COLLATE NOCASE AND rootpage > 0
+        AND NOT instr(lower(sql), 'replace') AND NOT instr(lower(sql), 'autoincrement')
+        AND NOT instr(lower(sql), 'rowid') AND coalesce((SELECT max(rowid) FROM main.%s), 0) < 1 << 62
+        AND NOT EXISTS(SELECT 1 FROM main.sqlite_schema WHERE type = 'trigger' AND tbl_name = '%1$s' COLLATE NOCASE)""".formatted(table.replace("'", "''"), quoted(table))));
+    }
+
+    void insert(Rows rows) {
         String into = "INSERT INTO main." + quoted(rows.table) + "("
                 + rows.values.keySet().stream().map(Token::quoted).collect(Collectors.joining(", ")) + ")";
         checked(into + " SELECT 1");
         locations.put(steps.size(), rows.location);
         steps.add(new ImportStep(
-                kind,
+                ImportStep.Kind.INSERT,
                 into + " SELECT " + String.join(", ", rows.values.values()) + " FROM " + ImportStep.ROWS
                         + " r WHERE r.rowid BETWEEN ? AND ? ORDER BY r.rowid",
                 rows.first,

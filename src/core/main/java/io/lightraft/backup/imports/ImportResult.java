@@ -9,7 +9,7 @@ import java.util.List;
  */
 public record ImportResult(List<Table> tables, List<String> notes) {
 
-    /** @param columns those that got values from the file */
+    /** A table, with the columns that got values from the file. */
     public record Table(String name, boolean created, long rows, List<Column> columns) {}
 
     public record Column(String name, String type) {}

@@ -4,7 +4,6 @@ import static io.lightraft.backup.imports.ImportException.shown;
 import static io.lightraft.sql.text.Token.quoted;
 
 import io.lightraft.sql.SqlSession;
-import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
@@ -132,7 +131,7 @@ final class SqliteImport {
             names.add(rowid); // a full-text index may refer to it
         }
         ImportPlan.Rows rows = copy(source, name, names, names);
-        plan.insert(ImportStep.Kind.INSERT, rows);
+        plan.insert(rows);
         plan.tables.add(new ImportResult.Table(name, true, rows.last() - rows.first() + 1, columns));
         if (SqlLexer.tokens(definition.sql).stream().anyMatch(token -> token.isWord("AUTOINCREMENT"))) {
             String literal = "'" + name.replace("'", "''") + "'";
@@ -174,7 +173,7 @@ final class SqliteImport {
                 table.name,
                 from,
                 to.stream().map(ImportResult.Column::name).toList());
-        plan.insert(ImportStep.Kind.INSERT, rows);
+        plan.insert(rows);
         if (checksForeignKeys) {
             plan.checkForeignKeys(existing, rows);
         }

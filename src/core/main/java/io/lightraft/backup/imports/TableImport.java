@@ -4,7 +4,6 @@ import static io.lightraft.backup.imports.ImportException.shown;
 import static io.lightraft.sql.text.Token.quoted;
 
 import io.lightraft.backup.imports.ColumnTypes.Decision;
-import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.text.AsciiCase;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -109,13 +108,27 @@ final class TableImport {
             plan.run(columns.stream()
                     .map(column -> (quoted(column.name()) + " " + column.type()).strip())
                     .collect(Collectors.joining(", ", "CREATE TABLE " + quoted(table) + "(", ")")));
-            plan.insert(ImportStep.Kind.INSERT_INTO_NEW, all);
-        } else {
-            plan.insert(ImportStep.Kind.INSERT, all);
-            if (checksForeignKeys) {
-                plan.checkForeignKeys(existing, all);
-            }
         }
+        if (fields.stream().allMatch(TableImport::isNoLargeKey)) {
+            plan.expectSmallRowids(table);
+        }
+        plan.insert(all);
+        if (existing != null && checksForeignKeys) {
+            plan.checkForeignKeys(existing, all);
+        }
+    }
+
+    private static boolean isNoLargeKey(Field field) {
+        TargetTable.Column target = field.target;
+        ColumnProfile.Reading values = field.profile.in(NumberStyle.POINT);
+        return target == null
+                || !target.primaryKey()
+                || target.isText()
+                || target.defaultSql() == null
+                        && field.decision.conversion() == null
+                        && values.other == null
+                        && !values.hasReals
+                        && !values.hasLargeIntegers;
     }
 
     /** Reads all rows into the file, or only a sample if that is null. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record TargetTable(String name, List<Column> columns, List<ForeignKey> foreignKeys) {
 
     private static final String COLUMNS =
-            "SELECT name, upper(type), \"notnull\", dflt_value, hidden FROM pragma_table_xinfo(?) WHERE hidden <> 1";
+            "SELECT name, upper(type), \"notnull\", dflt_value, hidden, pk FROM pragma_table_xinfo(?) WHERE hidden <> 1";
 
     /** A key without target columns refers to the primary key. */
     private static final String FOREIGN_KEYS = "SELECT k.id, k.\"table\", k.\"from\", coalesce(k.\"to\","
@@ -35,7 +35,8 @@ record TargetTable(String name, List<Column> columns, List<ForeignKey> foreignKe
             String type,
             boolean notNull,
             @Nullable String defaultSql,
-            boolean generated) {
+            boolean generated,
+            boolean primaryKey) {
 
         boolean isText() {
             return !type.contains("INT") && type.matches(".*(CHAR|CLOB|TEXT).*");
@@ -58,7 +59,8 @@ record TargetTable(String name, List<Column> columns, List<ForeignKey> foreignKe
                     String.valueOf(row.get(1)),
                     Objects.equals(row.get(2), 1L),
                     row.get(3) instanceof String text ? expression(text) : null,
-                    !Objects.equals(row.get(4), 0L)));
+                    !Objects.equals(row.get(4), 0L),
+                    !Objects.equals(row.get(5), 0L)));
         }
         Map<String, ForeignKey> keys = new LinkedHashMap<>();
         for (List<@Nullable Object> row : sql.rows(FOREIGN_KEYS, name)) {

@@ -58,6 +58,7 @@ final class ImportRunner {
 
     private int stepNumber;
     private int ranges;
+    private boolean unwatched;
     private long statements;
 
     ImportRunner(OpenDatabase database, DecodedEntry work, EntryHeader header) {
@@ -118,12 +119,15 @@ final class ImportRunner {
 
     private void run(ImportStep step) throws TransactionLost, SQLException {
         switch (step.kind()) {
-            case INSERT -> insert(step);
-            case INSERT_INTO_NEW -> {
-                writer.pauseUpdateListeners(true); // they would double the time, and have nothing to guard here
+            case UNWATCHED_IF ->
+                unwatched = execute(step, List.of()) instanceof StatementResult.Rows found
+                        && !found.rows().isEmpty();
+            case INSERT -> {
+                writer.pauseUpdateListeners(unwatched);
                 try {
                     insert(step);
                 } finally {
+                    unwatched = false;
                     writer.pauseUpdateListeners(false);
                 }
             }

@@ -22,8 +22,11 @@ public record ImportStep(Kind kind, String sql, long first, long last) {
         STATEMENT,
         /** Inserts the rows whose rowids are between its two parameters. Runs many times, each for a short range. */
         INSERT,
-        /** An {@link #INSERT} into a table that this import has created without keys or triggers. */
-        INSERT_INTO_NEW,
+        /**
+         * A query that returns a row if the next step can't write a very large rowid, or one that a transaction has
+         * reserved. That step then runs without the update hook, which would double its time.
+         */
+        UNWATCHED_IF,
         /** A query for the rowid of a row that violates a foreign key. */
         FOREIGN_KEY_CHECK
     }

@@ -1,16 +1,26 @@
 package io.lightraft.backup.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.apply.FeedText;
+import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.Queries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -109,6 +119,53 @@ class ExistingTableImportTests extends ImportTestBase {
             assertThat(rows("SELECT count(*), (SELECT count(*) FROM u) FROM t")).isEqualTo("5011,0");
         } finally {
             node.database.commands().changeSettings(Map.of("foreignKeys", 0L), Duration.ofSeconds(30));
+        }
+    }
+
+    @Test
+    void theLargestRowidIsRefusedHoweverItComesAbout() {
+        for (String setup : List.of(
+                "CREATE TABLE t(a); INSERT INTO t(rowid) VALUES(9223372036854775806)",
+                "CREATE TABLE t(a); CREATE TABLE u(a); CREATE TRIGGER large AFTER INSERT ON t BEGIN"
+                        + " INSERT INTO u(rowid) VALUES(9223372036854775807); END")) {
+            dropTables();
+            sql.run(setup);
+
+            assertRefused("a\nx\ny\n", "line 2:", "rowid");
+        }
+    }
+
+    @Test
+    void theChangeFeedListsTheRowsOfASuccessfulImport() {
+        sql.run("CREATE TABLE t(id INTEGER PRIMARY KEY, a)");
+        sql.run("PRAGMA watch = 't'");
+
+        List<String> changes = FeedText.of(node.machine, () -> {
+            assertRefused("id,a\n1,lost\n1,lost\n", "line 3:");
+            assertThatCode(() -> imported("id,a\n1,first\n2,second\n")).doesNotThrowAnyException();
+        });
+
+        sql.run("PRAGMA unwatch = 't'");
+        assertThat(changes.toString()).contains("first", "second").doesNotContain("lost");
+    }
+
+    @Test
+    void aLongImportTakesEffectOnlyWithItsLastEntry() throws Exception {
+        sql.run("CREATE TABLE t(a)");
+        byte[] noise = new byte[1_500_000];
+        new Random(1).nextBytes(noise);
+        int before = node.committed.size();
+
+        imported("a\nshort\nx" + HexFormat.of().formatHex(noise));
+
+        assertThat(node.committed.size() - before).isGreaterThan(2);
+        assertThat(rows("SELECT length(a) FROM t")).isEqualTo("5 / 3000001");
+        Path cut = directory.resolve("cut.sqlite");
+        try (SqliteStateMachine other = SqliteStateMachine.open(cut, ClusterLimits.DEFAULT)) {
+            other.apply(node.committed.subList(0, node.committed.size() - 1));
+        }
+        try (Connection plain = DriverManager.getConnection("jdbc:sqlite:" + cut)) {
+            assertThat(Queries.list(plain, "SELECT a FROM t", row -> 1)).isEmpty();
         }
     }
 

@@ -152,9 +152,9 @@ class TextImportTests extends ImportTestBase {
 
     @Test
     void otherColumnsSettleTheDecimalMark() throws IOException {
-        imported("a;b\n1,234;0,5\n");
+        imported("a;b;c;d\n1,234;1.000,5;45.000;7 000\n");
 
-        assertThat(rows()).isEqualTo("1.234,0.5");
+        assertThat(rows()).isEqualTo("1.234,1000.5,45000,7000");
     }
 
     @Test

@@ -97,6 +97,22 @@ class RemoteCommandsTests extends HttpApiTestBase {
     }
 
     @Test
+    void importsAFileAndReportsABadRow() throws IOException {
+        String file = Files.writeString(directory.resolve("Sales 2024.csv"), "7+1.234\n")
+                .toString();
+
+        assertThat(run("import", "--no-header", "--delimiter", "+", "--decimal", "comma", address(), file))
+                .isZero();
+        assertThat(run("import", "--no-header", address(), file)).isEqualTo(1);
+
+        assertThat(errors.toString(UTF_8))
+                .contains(
+                        "1 row into the new table Sales_2024 (column1 INTEGER, column2 INTEGER)",
+                        "line 1: expected 2 fields");
+        assertThat(query("[\"SELECT * FROM Sales_2024\"]")).contains("[[7,1234]]");
+    }
+
+    @Test
     void aNodeWithACertificateOfAnOwnAuthorityIsTrustedByItsName() throws Exception {
         TlsFiles pem = new Authority().issue(directory.resolve("tls"), UnaryOperator.identity());
         try (ClientWatch clients = new ClientWatch();
