@@ -99,7 +99,9 @@ public final class BrowserGuard {
         if (host == null || ADDRESS.matcher(host).matches()) {
             return true;
         }
-        String name = host.toLowerCase(Locale.ROOT);
+        // A final dot only turns off the resolver's search list.
+        String name =
+                host.substring(0, host.length() - (host.endsWith(".") ? 1 : 0)).toLowerCase(Locale.ROOT);
         return name.equals("localhost")
                 || hosts.contains(name)
                 || status.get().members().stream()

@@ -99,6 +99,7 @@ class BrowserGuardTests extends HttpApiTestBase {
                 "10.1.2.3",
                 "localhost:80",
                 "LocalHost",
+                "localhost.:80",
                 "N:4001",
                 ""
             })
@@ -112,7 +113,14 @@ class BrowserGuardTests extends HttpApiTestBase {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"evil.example", "evil.example:4001", "localhost.evil.example", "127.0.0.1.evil.example"})
+    @ValueSource(
+            strings = {
+                "evil.example",
+                "evil.example:4001",
+                "localhost.evil.example",
+                "127.0.0.1.evil.example",
+                "evil.example."
+            })
     void aPageWhoseNameLeadsHereIsRefused(String host) throws IOException {
         assertThat(statusFor("HTTP/1.1", "Host: " + host + "\r\n")).isEqualTo(403);
     }
