@@ -1291,6 +1291,7 @@ components:
         clientAddress: { type: string }
         rpcAddress: { type: string }
         httpAddress: { type: string }
+        staysLearner: { type: boolean, description: "Adds a read replica, which is not promoted automatically." }
     Settings:
       type: object
       properties:

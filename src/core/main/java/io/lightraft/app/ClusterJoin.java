@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Adds a starting node to the cluster if it isn't a member yet, with the same call that an operator would make. So a
@@ -40,6 +41,7 @@ final class ClusterJoin {
 
     private final ClusterConfig cluster;
     private final Member self;
+    private final boolean readReplica;
     private final Supplier<ReplicaStatus> status;
     private final NodeClient client;
     private final @Nullable String password;
@@ -57,6 +59,7 @@ final class ClusterJoin {
             @Nullable String password) {
         this.cluster = cluster;
         this.self = node.member();
+        this.readReplica = cluster.pattern() != null && cluster.pattern().isReadReplica(node.index());
         this.status = status;
         this.client = client;
         this.password = password;
@@ -108,7 +111,13 @@ final class ClusterJoin {
                     .anyMatch(member -> member.path("id").asString().equals(id))) {
                 return true;
             }
-            send(other, "POST", "/admin/members", JsonMapper.shared().writeValueAsBytes(NodeAddresses.of(self)));
+            ObjectNode request = JsonMapper.shared().valueToTree(NodeAddresses.of(self));
+            if (readReplica) {
+                request.put("staysLearner", true);
+            } else {
+                request.remove("staysLearner"); // older releases refuse the field
+            }
+            send(other, "POST", "/admin/members", JsonMapper.shared().writeValueAsBytes(request));
             log.info("this node has joined the cluster");
             return true;
         } catch (IOException | RuntimeException noAnswer) {

@@ -75,7 +75,8 @@ final class NodeBlocks {
                 keys.host(),
                 bound(block, "clientBindAddress", keys.clientBindAddress(), keys.clientBindPort()),
                 bound(block, "rpcBindAddress", keys.rpcBindAddress(), keys.rpcBindPort()),
-                bound(block, "httpBindAddress", keys.httpBindAddress(), keys.httpBindPort()));
+                bound(block, "httpBindAddress", keys.httpBindAddress(), keys.httpBindPort()),
+                keys.readReplicas() ? keys.count() : Integer.MAX_VALUE);
         refuseClashes(block, pattern.node(0));
         return new Nodes(
                 IntStream.range(0, keys.count()).mapToObj(pattern::node).toList(), pattern);

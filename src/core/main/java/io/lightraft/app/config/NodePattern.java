@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host the host name of each node, with {@value #NUMBER} in place of the node's index
  * @param client the bind address for nc on every node; {@code rpc} and {@code http} likewise
+ * @param voters nodes from this index on join as read replicas
  */
-public record NodePattern(String host, HostPort client, HostPort rpc, HostPort http) {
+public record NodePattern(String host, HostPort client, HostPort rpc, HostPort http, int voters) {
 
     static final String NUMBER = "%d";
 
@@ -20,6 +21,10 @@ public record NodePattern(String host, HostPort client, HostPort rpc, HostPort h
 
     static String host(String pattern, int index) {
         return pattern.replace(NUMBER, Integer.toString(index));
+    }
+
+    public boolean isReadReplica(int index) {
+        return index >= voters;
     }
 
     NodeConfig node(int index) {

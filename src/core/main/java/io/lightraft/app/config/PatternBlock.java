@@ -5,6 +5,7 @@ import io.lightraft.common.HostPort;
 /** A {@code [[nodes]]} block with {@code count}, as the user wrote it. It becomes a {@link NodePattern}. */
 record PatternBlock(
         @Range(max = NodePattern.MAX_NODES) int count,
+        boolean readReplicas,
         String host,
         String clientBindAddress,
         @Range(max = HostPort.MAX_PORT) int clientBindPort,
@@ -16,6 +17,6 @@ record PatternBlock(
     private static final String ALL_ADDRESSES = "0.0.0.0";
 
     /** The defaults. Ports bind to all addresses, because each node has its own machine and must be reachable. */
-    static final PatternBlock DEFAULT =
-            new PatternBlock(0, "", ALL_ADDRESSES, 0, ALL_ADDRESSES, 0, ALL_ADDRESSES, NodeBlock.FIRST_HTTP_PORT);
+    static final PatternBlock DEFAULT = new PatternBlock(
+            0, false, "", ALL_ADDRESSES, 0, ALL_ADDRESSES, 0, ALL_ADDRESSES, NodeBlock.FIRST_HTTP_PORT);
 }

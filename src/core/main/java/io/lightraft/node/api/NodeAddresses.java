@@ -6,12 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A node's addresses in a request, each as {@code host:port}. Those that the request leaves out are null. */
+/**
+ * A node's addresses in a request, each as {@code host:port}. Those that the request leaves out are null.
+ *
+ * @param staysLearner whether the node joins as a read replica, which is not promoted automatically
+ */
 public record NodeAddresses(
         NodeId nodeId,
         @Nullable String clientAddress,
         @Nullable String rpcAddress,
-        @Nullable String httpAddress) {
+        @Nullable String httpAddress,
+        boolean staysLearner) {
+
+    public NodeAddresses(
+            NodeId nodeId, @Nullable String clientAddress, @Nullable String rpcAddress, @Nullable String httpAddress) {
+        this(nodeId, clientAddress, rpcAddress, httpAddress, false);
+    }
 
     public static NodeAddresses unsaid(NodeId nodeId) {
         return new NodeAddresses(nodeId, null, null, null);
@@ -41,7 +51,7 @@ public record NodeAddresses(
                 pick("clientAddress", clientAddress, known == null ? null : known.clientAddress(), missing),
                 pick("rpcAddress", rpcAddress, known == null ? null : known.rpcAddress(), missing),
                 pick("httpAddress", httpAddress, known == null ? null : known.httpAddress(), missing),
-                known != null && known.staysLearner());
+                staysLearner || known != null && known.staysLearner());
         if (!missing.isEmpty()) {
             throw new ReplicaException.Rejected(String.join(", ", missing) + (missing.size() == 1 ? " is" : " are")
                     + " missing: the leader's " + howTo.nodesSetting() + " does not list node " + nodeId

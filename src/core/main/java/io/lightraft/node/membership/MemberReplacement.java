@@ -72,6 +72,7 @@ record MemberReplacement(Raft raft, MembershipRules rules, MemberRequest request
 
     private List<NodeId> newVoters() {
         return request.add().stream()
+                .filter(place -> !place.staysLearner())
                 .map(NodeAddresses::nodeId)
                 .filter(node -> !isVoter(node))
                 .toList();

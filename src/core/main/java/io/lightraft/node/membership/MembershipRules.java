@@ -99,6 +99,10 @@ record MembershipRules(Raft raft, Members members, LongPredicate isConnected) {
 
     private Member moved(NodeAddresses place) {
         Member before = members.find(place.raftId());
+        if (place.staysLearner() && !staysLearner(place.raftId())) {
+            throw new ReplicaException.Rejected(
+                    "node " + place.nodeId() + " is already a member. To take its vote away, demote it.");
+        }
         Member after = place.completedBy(before, members.howTo());
         if (after.equals(before)) {
             throw new ReplicaException.Rejected("node " + place.nodeId() + " is already a member"

@@ -20,18 +20,23 @@ final class MemberBodies {
 
     /** Parses {@code {"nodeId":N}}, optionally with any of the node's addresses. */
     static NodeAddresses node(JsonNode json) {
-        refuseUnknown(json, List.of("nodeId", "clientAddress", "rpcAddress", "httpAddress"));
+        refuseUnknown(json, List.of("nodeId", "clientAddress", "rpcAddress", "httpAddress", "staysLearner"));
         JsonNode id = json.get("nodeId");
         if (id == null) {
             throw Problem.badRequest(
                     "nodeId is missing. Send {\"nodeId\":N}, and the node's addresses if lightraft.toml"
                             + " does not list them.");
         }
+        JsonNode staysLearner = json.path("staysLearner");
+        if (!staysLearner.isMissingNode() && !staysLearner.isBoolean()) {
+            throw Problem.badRequest("staysLearner must be true or false.");
+        }
         return new NodeAddresses(
                 AdminRequest.nodeId(id),
                 address(json, "clientAddress"),
                 address(json, "rpcAddress"),
-                address(json, "httpAddress"));
+                address(json, "httpAddress"),
+                staysLearner.asBoolean(false));
     }
 
     private static @Nullable String address(JsonNode json, String field) {

@@ -29,6 +29,16 @@ class NodePatternTests {
         assertThat(config.httpHosts()).contains("db-0.db", "db-2.db");
     }
 
+    @Test
+    void nodesBeyondTheCountMayBeReadReplicas() {
+        String block = "[[nodes]]\ncount = 3\n" + HOST + PORTS;
+        NodePattern pattern = parse(block + "readReplicas = true\n").pattern();
+
+        assertThat(pattern.isReadReplica(2)).isFalse();
+        assertThat(pattern.isReadReplica(3)).isTrue();
+        assertThat(parse(block).pattern().isReadReplica(3)).isFalse();
+    }
+
     /** There is only one such block, so it may be a plain TOML table. */
     @Test
     void itsBracketsMayBeSingle() {
@@ -83,7 +93,7 @@ class NodePatternTests {
                         "10: nodes[0].rpcBindPort is 6453, the same as nodes[0].clientBindPort"),
                 Map.entry(
                         "count = 3\n" + HOST + PORTS + "rpcAdvertiseAddress = \"db\"\n",
-                        "11: nodes[0].rpcAdvertiseAddress is an unknown key; valid keys are count, host,"
+                        "11: nodes[0].rpcAdvertiseAddress is an unknown key; valid keys are count, readReplicas, host,"
                                 + " clientBindAddress,"
                                 + " clientBindPort, rpcBindAddress, rpcBindPort, httpBindAddress, httpBindPort"),
                 Map.entry(

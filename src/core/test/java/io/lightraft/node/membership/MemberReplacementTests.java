@@ -58,6 +58,28 @@ class MemberReplacementTests {
     }
 
     @Test
+    void aNodeThatJoinsAsAReadReplicaGetsNoVoteUntilItIsPromoted() {
+        NodeAddresses reader = new NodeAddresses(id(spare), null, null, null, true);
+        assertThat(ask(leader, MemberRequest.add(reader))).isCompleted();
+        cluster.run(TIMEOUT);
+        assertThat(members().learners()).containsExactly(spare.member.raftId());
+
+        assertThat(ask(leader, MemberRequest.promote(id(spare)))).isCompleted();
+        assertThat(members().voters()).contains(spare.member.raftId());
+        assertThat(ask(leader, MemberRequest.add(reader))).isCompletedExceptionally();
+    }
+
+    @Test
+    void aReadReplicaMayReplaceAVoter() {
+        NodeAddresses reader = new NodeAddresses(id(spare), null, null, null, true);
+        assertThat(ask(leader, new MemberRequest(List.of(reader), List.of(), List.of(), List.of(id(old)))))
+                .isCompleted();
+
+        assertThat(members().voters()).hasSize(2);
+        assertThat(members().learners()).containsExactly(spare.member.raftId());
+    }
+
+    @Test
     void theNewNodeBecomesAVoterWhenTheOldOneIsRemoved() {
         assertThat(ask(leader, spareFor(List.of(), List.of(id(old))))).isCompleted();
         assertThat(members().voters())
