@@ -1,7 +1,7 @@
 # docker build -t lightraft .
 # docker run --read-only --tmpfs /tmp -v DIRECTORY:/data lightraft 0
 #
-# DIRECTORY has lightraft.toml, and belongs to user 10001. For clusters see kubernetes/ and compose/.
+# DIRECTORY has lightraft.toml, and belongs to user 10001. For clusters see helm/, kubernetes/ and compose/.
 FROM docker.io/library/eclipse-temurin:25-jre
 # For probes, and for calls of /admin from within.
 RUN apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*

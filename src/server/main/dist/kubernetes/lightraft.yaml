@@ -1,4 +1,24 @@
-# Three nodes of Lightraft. See docs/kubernetes.md for prerequisites and explanations.
+---
+# Source: lightraft/templates/disruptionbudget.yaml
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: lightraft
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: lightraft}
+
+---
+# Source: lightraft/templates/serviceaccount.yaml
+# Has no rights in Kubernetes. Give it a cloud role for backups to S3.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: lightraft
+
+---
+# Source: lightraft/templates/configmap.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -19,14 +39,25 @@ data:
 
     [http]
     allowedHosts = [
-      "lightraft", "lightraft-sql", "lightraft-sql.default", "lightraft-sql.default.svc.cluster.local"
+      "lightraft", "lightraft.default", "lightraft.default.svc",
+      "lightraft.default.svc.cluster.local",
+      "lightraft-sql", "lightraft-sql.default", "lightraft-sql.default.svc",
+      "lightraft-sql.default.svc.cluster.local",
+      "lightraft-0.lightraft", "lightraft-0.lightraft.default", "lightraft-0.lightraft.default.svc",
+      "lightraft-0.lightraft.default.svc.cluster.local",
+      "lightraft-1.lightraft", "lightraft-1.lightraft.default", "lightraft-1.lightraft.default.svc",
+      "lightraft-1.lightraft.default.svc.cluster.local",
+      "lightraft-2.lightraft", "lightraft-2.lightraft.default", "lightraft-2.lightraft.default.svc",
+      "lightraft-2.lightraft.default.svc.cluster.local",
     ]
 
     [driver]
     name = "sqlite"
     pathPrefix = "/data/lightraft"
+
 ---
-# Gives each node its name, lightraft-0.lightraft and so on. Not for clients.
+# Source: lightraft/templates/services.yaml
+# Gives each node its name, lightraft-0.lightraft and so on, and resolves to all nodes.
 apiVersion: v1
 kind: Service
 metadata:
@@ -39,6 +70,7 @@ spec:
   ports:
     - {name: rpc, port: 56453}
 ---
+# Source: lightraft/templates/services.yaml
 # For clients.
 apiVersion: v1
 kind: Service
@@ -46,20 +78,14 @@ metadata:
   name: lightraft-sql
   labels: {app: lightraft}
 spec:
+  type: ClusterIP
   selector: {app: lightraft}
   ports:
     - {name: http, port: 4001}
     - {name: nc, port: 6453}
+
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: lightraft
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app: lightraft}
----
+# Source: lightraft/templates/statefulset.yaml
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -69,16 +95,22 @@ spec:
   serviceName: lightraft
   replicas: 3
   podManagementPolicy: Parallel
+  # A RollingUpdate would delete a pod while another is down. helm/lightraft/roll.sh replaces the pods instead.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   minReadySeconds: 5
   selector:
     matchLabels: {app: lightraft}
   template:
     metadata:
-      labels: {app: lightraft}
+      labels:
+        app: lightraft
+      annotations:
+        checksum/config: "877a622aa6f72955acd6e7a3eaf34924041b23cc16e9fe94bb239b6a909c65db"
     spec:
+      serviceAccountName: lightraft
       automountServiceAccountToken: false
-      enableServiceLinks: false
       terminationGracePeriodSeconds: 30
+      enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -94,42 +126,45 @@ spec:
             matchLabels: {app: lightraft}
       containers:
         - name: lightraft
-          image: lightraft:1
-          args: [--lightraft.config=/etc/lightraft/lightraft.toml]
+          image: "lightraft:1"
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
           env:
-            - {name: JDK_JAVA_OPTIONS, value: -XX:MaxRAMPercentage=50}
+            - {name: JDK_JAVA_OPTIONS, value: "-XX:MaxRAMPercentage=50"}
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 250m
+              memory: 1Gi
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: config, mountPath: /etc/lightraft, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+          args: [--lightraft.config=/etc/lightraft/lightraft.toml]
           ports:
             - {name: http, containerPort: 4001}
             - {name: nc, containerPort: 6453}
             - {name: rpc, containerPort: 56453}
           startupProbe:
-            httpGet: {path: '/readyz?noleader', port: http}
+            httpGet: {path: '/readyz?noleader', port: http, scheme: HTTP}
             periodSeconds: 2
             failureThreshold: 300
           readinessProbe:
-            httpGet: {path: /readyz, port: http}
+            httpGet: {path: /readyz, port: http, scheme: HTTP}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 2
           livenessProbe:
-            httpGet: {path: '/readyz?noleader', port: http}
+            httpGet: {path: '/readyz?noleader', port: http, scheme: HTTP}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           lifecycle:
             preStop:
               exec: {command: [sleep, "5"]}
-          resources:
-            requests: {cpu: 250m, memory: 1Gi}
-            limits: {memory: 1Gi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          volumeMounts:
-            - {name: data, mountPath: /data}
-            - {name: config, mountPath: /etc/lightraft, readOnly: true}
-            - {name: tmp, mountPath: /tmp}
       volumes:
         - name: config
           projected:

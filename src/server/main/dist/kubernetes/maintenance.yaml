@@ -1,3 +1,5 @@
+---
+# Source: lightraft/templates/maintenance.yaml
 # A pod with the volume of node 0, for commands that need the node to be stopped: docs/kubernetes.md.
 apiVersion: v1
 kind: Pod
@@ -5,7 +7,9 @@ metadata:
   name: lightraft-maintenance
 spec:
   restartPolicy: Never
+  serviceAccountName: lightraft
   automountServiceAccountToken: false
+  terminationGracePeriodSeconds: 1
   enableServiceLinks: false
   securityContext:
     runAsNonRoot: true
@@ -16,14 +20,24 @@ spec:
     seccompProfile: {type: RuntimeDefault}
   containers:
     - name: lightraft
-      image: lightraft:1
       command: [sleep, infinity]
+      image: "lightraft:1"
       securityContext:
         allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
         capabilities: {drop: [ALL]}
+      env:
+        - {name: JDK_JAVA_OPTIONS, value: "-XX:MaxRAMPercentage=50"}
+      resources:
+        limits:
+          memory: 1Gi
+        requests:
+          cpu: 250m
+          memory: 1Gi
       volumeMounts:
         - {name: data, mountPath: /data}
         - {name: config, mountPath: /etc/lightraft, readOnly: true}
+        - {name: tmp, mountPath: /tmp}
   volumes:
     - name: data
       persistentVolumeClaim: {claimName: data-lightraft-0}
@@ -33,3 +47,5 @@ spec:
         sources:
           - configMap: {name: lightraft}
           - secret: {name: lightraft}
+    - name: tmp
+      emptyDir: {}

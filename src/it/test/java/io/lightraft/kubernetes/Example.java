@@ -1,27 +1,32 @@
 package io.lightraft.kubernetes;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.StreamSupport;
 import org.yaml.snakeyaml.Yaml;
 
-/** Reads the distribution's {@code kubernetes/lightraft.yaml}. */
+/** Reads the distribution's {@code kubernetes/lightraft.yaml}, or other output of its chart. */
 final class Example {
 
     static final String PASSWORD = "secret-of-admin";
 
-    private final List<Map<String, Object>> objects;
+    static final Path DIST = Path.of("src/server/main/dist");
+
+    final List<Map<String, Object>> objects;
 
     Example() throws IOException {
-        try (Reader file = Files.newBufferedReader(Path.of("src/server/main/dist/kubernetes/lightraft.yaml"))) {
-            objects = StreamSupport.stream(new Yaml().loadAll(file).spliterator(), false)
-                    .map(Example::map)
-                    .toList();
-        }
+        this(Files.readString(DIST.resolve("kubernetes/lightraft.yaml")));
+    }
+
+    Example(String yaml) {
+        objects = StreamSupport.stream(new Yaml().loadAll(yaml).spliterator(), false)
+                .filter(Objects::nonNull)
+                .map(Example::map)
+                .toList();
     }
 
     /** Creates the container's directories for one pod: its configuration and secrets, and its volume. */
@@ -51,7 +56,7 @@ final class Example {
         return value;
     }
 
-    private Map<String, Object> find(String kind, String name) {
+    Map<String, Object> find(String kind, String name) {
         return objects.stream()
                 .filter(object -> object.get("kind").equals(kind)
                         && map(object.get("metadata")).get("name").equals(name))

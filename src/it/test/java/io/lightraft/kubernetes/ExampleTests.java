@@ -39,6 +39,28 @@ class ExampleTests {
     }
 
     @Test
+    void everyNameOfTheServicesAndPodsIsAllowed(@TempDir Path directory) throws Exception {
+        ClusterConfig cluster = ConfigFile.load(new Example().prepare(directory, directory));
+
+        for (String name : List.of("lightraft", "lightraft-sql", "lightraft-2.lightraft")) {
+            assertThat(cluster.httpHosts())
+                    .contains(name, name + ".default", name + ".default.svc", name + ".default.svc.cluster.local");
+        }
+    }
+
+    /** Only an eviction respects the budget, and only Parallel brings up a cluster whose pods wait for each other. */
+    @Test
+    void podsStartTogetherButAreOnlyReplacedWithinTheDisruptionBudget() throws Exception {
+        Example example = new Example();
+
+        assertThat(example.statefulSet("podManagementPolicy")).isEqualTo("Parallel");
+        assertThat(((Map<?, ?>) example.statefulSet("updateStrategy")).get("type"))
+                .isEqualTo("OnDelete");
+        assertThat(example.find("PodDisruptionBudget", "lightraft").get("spec"))
+                .isEqualTo(Map.of("maxUnavailable", 1, "selector", example.statefulSet("selector")));
+    }
+
+    @Test
     void eachContainerOfComposeHasTheNameOfANode() throws Exception {
         ClusterConfig cluster = ConfigFile.load(COMPOSE.resolve("lightraft.toml"));
         NodePattern pattern = cluster.pattern();

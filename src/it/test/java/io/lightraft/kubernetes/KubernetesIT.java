@@ -112,7 +112,7 @@ class KubernetesIT {
         untilAllWrite();
     }
 
-    /** Restarts the pods as Kubernetes does: the last pod first, and each next one when the previous is ready. */
+    /** Restarts the pods as {@code roll.sh} does: the last pod first, and each next one when the previous is ready. */
     @Test
     void noReadyNodeRefusesAWriteDuringARollingRestart() throws Exception {
         untilReady(TIMEOUT);

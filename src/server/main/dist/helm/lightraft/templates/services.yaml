@@ -1,0 +1,29 @@
+{{- $name := include "lightraft.name" . -}}
+# Gives each node its name, {{ $name }}-0.{{ $name }} and so on, and resolves to all nodes.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}
+  labels: {app: {{ $name }}}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app: {{ $name }}}
+  ports:
+    - {name: rpc, port: 56453}
+---
+# For clients.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-sql
+  labels: {app: {{ $name }}}
+  {{- with .Values.service.annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
+spec:
+  type: {{ .Values.service.type }}
+  selector: {app: {{ $name }}}
+  ports:
+    - {name: http, port: 4001}
+    - {name: nc, port: 6453}
