@@ -98,7 +98,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- The light url-connection-client replaces these HTTP clients. -->
+      <!-- The SDK sends through OkHttp, so its own HTTP clients are not needed. -->
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>s3</artifactId>
