@@ -209,9 +209,10 @@ public record BranchChoice(Branch branch, List<String> remarks) {
     private static List<String> remarks(Branch chosen, List<BranchInfo> own, Target target) {
         List<String> others = own.stream()
                 .filter(other -> !other.branch().id().equals(chosen.id()))
-                .filter(other -> target.millis() == Long.MAX_VALUE
-                        ? hasCopy(other.branch(), target) || BY_LAST_WRITE.compare(other.branch(), chosen) > 0
-                        : hasCopy(other.branch(), target) && other.branch().latestMillis() >= target.millis())
+                .filter(other -> BY_LAST_WRITE.compare(other.branch(), chosen) > 0
+                        || (hasCopy(other.branch(), target)
+                                && (target.millis() == Long.MAX_VALUE
+                                        || other.branch().latestMillis() >= target.millis())))
                 .map(other -> describe(other.branch()) + (other.origin() == null ? ", which can't be read" : ""))
                 .toList();
         if (others.isEmpty()) {

@@ -176,13 +176,15 @@ class BranchChoiceTests {
     }
 
     @Test
-    void saysIfOnlyAnOlderHistoryHasTheIndex() throws IOException {
+    void saysIfOnlyAnOlderHistoryHasTheIndexOrTime() throws IOException {
         String liveId = live.save().id();
 
-        assertThat(restore(Target.index(old.appliedIndex())).remarks())
-                .singleElement()
-                .asString()
-                .contains(oldId, "not the newest history", liveId);
+        for (Target target : List.of(Target.index(old.appliedIndex()), Target.time(old.now.toEpochMilli() - 1))) {
+            assertThat(restore(target).remarks())
+                    .singleElement()
+                    .asString()
+                    .contains(oldId, "not the newest history", liveId);
+        }
     }
 
     @Test
