@@ -19,6 +19,7 @@ import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -289,7 +290,7 @@ class RestoreTests {
         cluster.save();
         Path stored = directory.resolve("backup").resolve(second.path());
         byte[] bytes = Files.readAllBytes(stored);
-        bytes[bytes.length / 2]++;
+        Arrays.fill(bytes, bytes.length / 2, bytes.length / 2 + 16, (byte) 1); // one byte may decompress alike
         Files.write(stored, bytes);
 
         RestoredState restored = restore(Target.NEWEST);
