@@ -91,7 +91,7 @@ export function leave() {
 
 const pipeline = (known, request, keepalive) => ask('v3/pipeline', { method: 'POST', body: { baton: known, requests: [request] }, keepalive })
 
-async function* lines(stream) {
+export async function* lines(stream) {
   const reader = stream.pipeThrough(new TextDecoderStream()).getReader()
   let rest = ''
   const next = () => reader.read().catch(lost)

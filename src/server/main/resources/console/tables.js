@@ -1,4 +1,5 @@
 // What there is in the database: tables, their columns and indexes, which refers to which, and the first rows.
+import { liveChanges } from './changes.js'
 import { h, isDown, may, plural, read, sentence, svg } from './console.js'
 import { SHORT_BYTES, grid } from './grid.js'
 import { importButton } from './import.js'
@@ -72,14 +73,20 @@ export default function tables(root) {
         h('a', { href: `#sql/${encodeURIComponent(`SELECT * FROM ${quoted(current)} LIMIT 100;\n`)}` }, 'Open in the editor')), rows))
       const columns = table.columns.map(column => column.name)
       const values = columns.map((column, i) => `${told(quoted(column))} AS v${i}`)
-      try {
-        const [found] = await read(`SELECT ${values.join(', ') || '*'} FROM ${quoted(current)} LIMIT ${FIRST_ROWS}`)
-        heading.textContent = found.length < FIRST_ROWS ? plural(found.length, 'row') : `The first ${FIRST_ROWS} rows`
-        rows.replaceChildren(found.length ? grid(table.columns, found.map(row => columns.map((_, i) => cellOf(row[`v${i}`])))).table
-          : h('p.muted', null, 'No rows.'))
-      } catch (e) {
-        rows.replaceChildren(h('p.problem', null, e.message))
+      const readRows = async () => {
+        try {
+          const [found] = await read(`SELECT ${values.join(', ') || '*'} FROM ${quoted(current)} LIMIT ${FIRST_ROWS}`)
+          heading.textContent = found.length < FIRST_ROWS ? plural(found.length, 'row') : `The first ${FIRST_ROWS} rows`
+          rows.replaceChildren(found.length ? grid(table.columns, found.map(row => columns.map((_, i) => cellOf(row[`v${i}`])))).table
+            : h('p.muted', null, 'No rows.'))
+        } catch (e) {
+          rows.replaceChildren(h('p.problem', null, e.message))
+        }
       }
+      if (table.type === 'table') {
+        detail.lastChild.before(liveChanges(current, readRows))
+      }
+      await readRows()
     }
   }
 

@@ -1,12 +1,13 @@
 package io.lightraft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the console's page of transactions in a browser. */
+/** Tests the console's page of transactions, and its live view of changes, in a browser. */
 @Tag("thorough")
 class ConsoleTransactionsTests extends ConsoleCluster {
 
@@ -57,6 +58,34 @@ class ConsoleTransactionsTests extends ConsoleCluster {
             browser.see(OPEN, "None at the moment.");
             assertThat(second.ask("COMMIT")).contains("an operator ended it");
         }
+    }
+
+    @Test
+    void theLiveViewAndAnEventSourceFollowATableAcrossARestartOfTheirNode() throws Exception {
+        cluster.http(1).run("CREATE TABLE \"my, orders\"(id INTEGER PRIMARY KEY, item, paid)");
+        page("tables/my%2C%20orders");
+        browser.press("Watch this table");
+        browser.press("Watch");
+        browser.see(".changes .live", "Live");
+        browser.evaluate("Object.assign(new EventSource('../db/changes'), {onopen: () => window.seen ??= [],"
+                + " onmessage: event => seen.push(JSON.parse(event.data).op)}).url");
+        await().until(() -> browser.evaluate("window.seen") != null);
+
+        cluster.http(1).run("INSERT INTO \"my, orders\" VALUES(9007199254740993, '<b>plum</b>', 0), (2, x'00', NULL)");
+        browser.see(".changes ins", "9007199254740993");
+        cluster.stop(0);
+        cluster.http(cluster.awaitLeader())
+                .run("UPDATE \"my, orders\" SET paid = 1.0 WHERE id > 2", "DELETE FROM \"my, orders\" WHERE id = 2");
+        cluster.start(0);
+        cluster.awaitLeader();
+
+        browser.see(".changes td", "0 → 1.0");
+        browser.see(".detail h2", "1 row");
+        assertThat(browser.texts(".changes .mark")).containsExactly("delete", "update", "insert", "insert");
+        await().untilAsserted(() -> assertThat(browser.evaluate("seen.join()")).isEqualTo("c,c,u,d"));
+        browser.press("Stop watching");
+        browser.press("Stop");
+        browser.see(".changes", "not watched");
     }
 
     @Test

@@ -33,6 +33,7 @@ public final class ConsolePages {
             "icon.svg",
             "console.css",
             "console.js",
+            "changes.js",
             "cluster.js",
             "sql.js",
             "tables.js",
