@@ -4,7 +4,7 @@ info:
   version: "1"
   description: >-
     SQLite, replicated with Raft. Every node accepts all of these calls. Clients of libSQL and Turso use the same port
-    (/v1, /v2, /v3 and /dump); see docs/clients.md. On any path, an unknown path gets 404, and a
+    (/v1, /v2 and /v3); see docs/clients.md. On any path, an unknown path gets 404, and a
     host or origin that is not allowed gets 403. If the cluster has users, x-role is the role that a call requires; the
     default is admin.
 servers:
@@ -203,6 +203,19 @@ paths:
             application/octet-stream: {}
             application/sql: {}
         "400": { $ref: "#/components/responses/BadRequest" }
+        "503": { $ref: "#/components/responses/NotDone" }
+        "507": { $ref: "#/components/responses/NoRoom" }
+  /dump:
+    get:
+      tags: [Whole databases]
+      operationId: dump
+      x-role: read
+      summary: The same as /db/backup?fmt=sql, at the path that Turso's shell uses.
+      responses:
+        "200":
+          description: The database as SQL.
+          content:
+            application/sql: {}
         "503": { $ref: "#/components/responses/NotDone" }
         "507": { $ref: "#/components/responses/NoRoom" }
   /db/load:
