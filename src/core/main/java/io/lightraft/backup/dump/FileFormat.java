@@ -37,12 +37,13 @@ public enum FileFormat {
                     + "|DROP\\s+(TABLE|VIEW)\\s|PRAGMA\\s+\\w+\\s*[=(;]|BEGIN(\\s+\\w+)*;\\s+(CREATE|INSERT|DROP))",
             "Run: lightraft load FILE"),
     JSON("JSON", "\\A\\s*(\\{\\s*\"|\\[\\s*\\{)", "Run: lightraft import FILE"),
-    /** Two lines with the same delimiter, neither of which begins like a statement, a comment or a dot command. */
+    /** Text that doesn't begin like SQL: a lone header, a single column, or two lines with the same delimiter. */
     CSV(
             "CSV or TSV",
             "\\A(?![^\r\n]*\\);[\r\n]|\\s*([-/.#;]|(SELECT|WITH|VALUES|INSERT|REPLACE|UPDATE|DELETE|CREATE|DROP|ALTER|PRAGMA|BEGIN|EXPLAIN"
                     + "|ANALYZE|VACUUM|ATTACH|SAVEPOINT|REINDEX|COMMIT|ROLLBACK)[ \r\n(;]))"
-                    + "([^\r\n]*+[\r\n]++){0,5}?[^\r\n]*?(?<d>[,\t|]|;(?=[^\r\n]))[^\r\n]*+[\r\n]++[^\r\n]*?\\k<d>",
+                    + "(\\w++((,\\w++)++\\s*+\\z|[\r\n]++[^;]++\\z)|"
+                    + "([^\r\n]*+[\r\n]++){0,5}?[^\r\n]*?(?<d>[,\t|]|;(?=[^\r\n]))[^\r\n]*+[\r\n]++[^\r\n]*?\\k<d>)",
             "Run: lightraft import FILE"),
     UNKNOWN("", "", "");
 

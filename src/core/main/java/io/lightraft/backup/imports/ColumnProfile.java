@@ -62,6 +62,11 @@ final class ColumnProfile {
     @Nullable
     Sample ambiguous;
 
+    /** The first value like 1.10, and whether there is one like 1.1. Together they suggest version numbers. */
+    private @Nullable Sample paddedDecimal;
+
+    private boolean hasOneDecimal;
+
     Reading in(NumberStyle style) {
         return style == NumberStyle.POINT ? point : comma;
     }
@@ -106,6 +111,12 @@ final class ColumnProfile {
                 && end < length - 1
                 && text.charAt(end) == '.'
                 && NumberStyle.skipDigits(text, end + 1) == length;
+        if (isDecimal) {
+            hasOneDecimal |= length == end + 2;
+            if (paddedDecimal == null && length == end + 3 && text.endsWith("0")) {
+                paddedDecimal = new Sample(line, text);
+            }
+        }
         if (isDecimal && conversion == null && comma.other != null) {
             point.numbers++;
             point.hasReals = true;
@@ -134,6 +145,12 @@ final class ColumnProfile {
             reading.other = new Sample(line, text);
         }
         return number;
+    }
+
+    /** Returns a number whose last zero may be significant, or null. */
+    @Nullable
+    Sample possibleVersion() {
+        return hasOneDecimal ? paddedDecimal : null;
     }
 
     /** Returns the style if the column can only be read in that one, and has fractions. */

@@ -88,11 +88,7 @@ public record ImportOptions(
                 },
                 decimal == null ? null : decimal.matches("point|\\.") ? NumberStyle.POINT : NumberStyle.COMMA,
                 Objects.requireNonNullElse(given.apply("null"), ""),
-                text == null
-                        ? Set.of()
-                        : Stream.concat(Stream.of(text), Stream.of(text.split(",")))
-                                .map(column -> AsciiCase.lower(column.strip()))
-                                .collect(Collectors.toSet()),
+                text == null ? Set.of() : parts(text),
                 given.apply("key"),
                 given.apply("ignore-unknown") != null);
     }
@@ -111,7 +107,25 @@ public record ImportOptions(
     }
 
     boolean keepsText(String column) {
-        return textColumns.contains("*") || textColumns.contains(AsciiCase.lower(column));
+        return textColumns.contains("*") || textColumns.containsAll(parts(column));
+    }
+
+    /** Splits a list of columns. A name with commas, such as "Price, EUR", is matched by its parts. */
+    private static Set<String> parts(String names) {
+        return Stream.of(names.split(",", -1))
+                .map(name -> AsciiCase.lower(name.strip()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Refuses a misspelled column, which would not be kept as text. */
+    void checkTextColumns(List<String> columns) {
+        for (String wanted : textColumns) {
+            if (!wanted.equals("*")
+                    && columns.stream().noneMatch(column -> parts(column).contains(wanted))) {
+                throw new ImportException("--text names " + ImportException.shown(wanted)
+                        + ", but the file's columns are: " + String.join(", ", columns));
+            }
+        }
     }
 
     boolean hasExtension(String regex) {

@@ -72,6 +72,7 @@ final class TableImport {
             file.clear();
             read(file);
         } while (decide());
+        options.checkTextColumns(fields.stream().map(field -> field.name).toList());
         Map<String, String> values = new LinkedHashMap<>();
         List<ImportResult.Column> columns = new ArrayList<>();
         for (int i = 0; i < fields.size(); i++) {

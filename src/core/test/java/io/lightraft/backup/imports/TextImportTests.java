@@ -106,6 +106,16 @@ class TextImportTests extends ImportTestBase {
     }
 
     @Test
+    void pointsOutNumbersThatMayBeVersions() throws IOException {
+        String file = "\"v, new\",price\n1.9,1.90\n1.10,1.10\n";
+        assertThat(imported(file, "table=u").notes()).singleElement().asString().contains("--text \"v, new\"");
+
+        imported(file, "text=v, new");
+
+        assertThat(rows()).isEqualTo("'1.9',1.9 / '1.10',1.1");
+    }
+
+    @Test
     void theLastRowDecidesTypesToo() throws IOException {
         ImportResult result = imported("a;b;c\n" + "1,5;1;7\n".repeat(1_500) + "n/a;2,5;007\n");
 
@@ -226,6 +236,7 @@ class TextImportTests extends ImportTestBase {
                 "delimiter=\"",
                 "quote=,",
                 "format=xml",
+                "text=prize",
                 "name=")) {
             assertThatThrownBy(() -> imported(CLEAN, option), option).isInstanceOf(ReplicaException.Rejected.class);
         }

@@ -23,14 +23,26 @@ class ImportEndpointTests extends HttpApiTestBase {
     @Test
     void loadSaysWhatToDoWithOtherFormats() throws IOException {
         Map<String, String> files = Map.of(
-                "id,name\n1,Ann\n", "CSV",
-                "Report\n\nid;name\r\n1;Ann\r\n", "CSV",
-                "[{\"id\": 1}]", "JSON",
-                "PK\3\4....[Content_Types].xml", "Excel",
-                "--\n-- PostgreSQL database dump\n--\nSET client_encoding = 'UTF8';\n", "PostgreSQL",
-                "SET statement_timeout = 0;\nCOPY a (x, y) FROM stdin;\n1,2\n3,4\n", "PostgreSQL",
-                "/*!40101 SET NAMES utf8 */;\nLOCK TABLES `a` WRITE;\n", "MySQL",
-                "CREATE TABLE `a` (\n`x` int,\n`y` int\n) ENGINE=InnoDB;\n", "MySQL");
+                "id,name\n1,Ann\n",
+                "CSV",
+                "name\nAnn\n",
+                "CSV",
+                "id,name\n",
+                "CSV",
+                "Report\n\nid;name\r\n1;Ann\r\n",
+                "CSV",
+                "[{\"id\": 1}]",
+                "JSON",
+                "PK\3\4....[Content_Types].xml",
+                "Excel",
+                "--\n-- PostgreSQL database dump\n--\nSET client_encoding = 'UTF8';\n",
+                "PostgreSQL",
+                "SET statement_timeout = 0;\nCOPY a (x, y) FROM stdin;\n1,2\n3,4\n",
+                "PostgreSQL",
+                "/*!40101 SET NAMES utf8 */;\nLOCK TABLES `a` WRITE;\n",
+                "MySQL",
+                "CREATE TABLE `a` (\n`x` int,\n`y` int\n) ENGINE=InnoDB;\n",
+                "MySQL");
 
         for (Map.Entry<String, String> file : files.entrySet()) {
             assertThat(http.post("/db/load", file.getKey()).body()).contains(file.getValue(), "lightraft import");
