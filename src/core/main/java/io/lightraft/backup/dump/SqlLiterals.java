@@ -10,12 +10,13 @@ public final class SqlLiterals {
 
     /**
      * Returns an expression that formats a column as an SQL literal. Text with a NUL or CR is written in hexadecimal:
-     * SQL can't contain a NUL and quote() stops there, and sqlite3's shell drops carriage returns.
+     * SQL can't contain a NUL and quote() stops there, and sqlite3's shell drops carriage returns. quote() also loses the sign of zero.
      */
     public static String asLiteral(String column) {
-        return "iif(typeof(" + column + ") = 'text' AND (instr(" + column + ", char(0)) OR instr(" + column
-                + ", char(13))), 'CAST(x''' || hex(" + column
-                + ") || ''' AS TEXT)', quote(" + column + "))";
+        return ("CASE WHEN typeof(%1$s) = 'text' AND (instr(%1$s, char(0)) OR instr(%1$s, char(13)))"
+                        + " THEN 'CAST(x''' || hex(%1$s) || ''' AS TEXT)'"
+                        + " WHEN typeof(%1$s) = 'real' AND %1$s = 0 AND atan2(%1$s, -1) < 0 THEN '-0.0' ELSE quote(%1$s) END")
+                .formatted(column);
     }
 
     /**

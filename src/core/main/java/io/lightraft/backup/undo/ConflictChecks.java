@@ -69,7 +69,7 @@ final class ConflictChecks {
             missingParents(reference);
             remainingChildren(reference);
         }
-        statements.add("CREATE INDEX temp.\"undo needed\" ON " + NEEDS + "(needs)");
+        statements.add("CREATE INDEX \"undo needed\" ON " + NEEDS + "(needs)");
         statements.add("""
                 WITH RECURSIVE blocked(number, reason) AS (
                     SELECT 0, '' UNION SELECT number, reason FROM %1$s WHERE reason IS NOT NULL
@@ -187,10 +187,11 @@ final class ConflictChecks {
                 + " AND " + Sql.sameValues(columns, "v", row) + ")";
     }
 
+    /** The name has no "temp.": a session over nc would take the index for a TEMP object that was never dropped. */
     private void index(String table, List<KeyPart> key) {
         String definition = table + "(" + Sql.list(key, part -> part.expression() + part.collation()) + ")";
         if (indexes.add(definition)) {
-            statements.add("CREATE INDEX temp.\"undo index " + indexes.size() + "\" ON " + definition);
+            statements.add("CREATE INDEX \"undo index " + indexes.size() + "\" ON " + definition);
         }
     }
 

@@ -116,13 +116,13 @@ class UndoTests {
         for (String table : tables) {
             db.run("INSERT INTO " + table
                     + "(k, v) SELECT row_number() OVER (), column1 FROM (VALUES (NULL), (1), (1.0), ('1'), ('a'), (0.1 + 0.2),"
-                    + " (5e-324), (-9e999), (-9223372036854775808), (x''), (x'00ff'), ('a' || char(0) || 'b'),"
+                    + " (5e-324), (-0.0), (-9e999), (-9223372036854775808), (x''), (x'00ff'), ('a' || char(0) || 'b'),"
                     + " (char(13, 10) || '.quit' || char(10) || ''';'), (CAST(x'ff' AS TEXT)), ('größe'))");
         }
         String all = String.join(
                         " UNION ALL ",
                         tables.stream()
-                                .map(table -> "SELECT k, typeof(v), hex(v), quote(v) FROM " + table)
+                                .map(table -> "SELECT k, typeof(v), hex(v), quote(v), atan2(v, -1) FROM " + table)
                                 .toList())
                 + " ORDER BY 1, 2, 3";
         String original = db.rows(all);
