@@ -161,7 +161,7 @@ public final class ImportCommand extends FileCommand {
             }
             throw new IOException(
                     "outcome unknown: the connection was lost before the node responded. All rows were imported or"
-                            + " none; check which before retrying (" + e.getMessage() + ")",
+                            + " none; check which before retrying.",
                     e);
         }
         if (answer.has("error")) {
