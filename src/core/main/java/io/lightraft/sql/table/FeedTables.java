@@ -48,9 +48,13 @@ final class FeedTables {
     private FeedTables() {}
 
     static void create(WriteConnection writer) throws SQLException {
+        // The schema outgrows its first page here, which would keep stale definitions that an export can't erase.
+        long secureDelete = writer.number("PRAGMA secure_delete");
+        writer.number("PRAGMA secure_delete = 1");
         for (String table : TABLES) {
             writer.execute("CREATE TABLE " + table);
         }
+        writer.number("PRAGMA secure_delete = " + secureDelete);
         writer.execute(
                 "INSERT INTO _lightraft_feed VALUES(?, ?, 0, 0, 0)",
                 ClusterLimits.DEFAULT_CHANGE_KEEP_MILLIS,
