@@ -30,7 +30,7 @@ final class ReaderLimits {
     private final int maxWaiting;
     private final Semaphore waiting;
     private final Semaphore largePages;
-    private final Semaphore reading = new Semaphore(CONNECTIONS);
+    private final Semaphore reading = new Semaphore(CONNECTIONS, true);
     private final Semaphore snapshots = new Semaphore(CONNECTIONS, true);
 
     ReaderLimits(long heapBytes) {
