@@ -57,8 +57,14 @@ class ArchitectureTests {
             entry("backup", Set.of("common", "node", "node.storage", "raft", "sql")),
             entry("server", Set.of("common", "node")),
             entry("server.access", Set.of("common", "node", "sql")),
-            entry("server.tcp", Set.of("common", "node", "sql", "backup", "server", "server.access")),
-            entry("server.http", Set.of("common", "node", "sql", "backup", "server", "server.access")),
+            entry("server.format", Set.of()),
+            entry(
+                    "server.shell",
+                    Set.of("common", "node", "sql", "backup", "server", "server.access", "server.format")),
+            entry(
+                    "server.tcp",
+                    Set.of("common", "node", "sql", "server", "server.access", "server.format", "server.shell")),
+            entry("server.http", Set.of("common", "node", "sql", "backup", "server", "server.access", "server.format")),
             entry("server.hrana", Set.of("common", "node", "sql", "server", "server.access")),
             entry("server.changes", Set.of("common", "node", "sql", "server", "server.access")),
             entry("server.console", Set.of("common", "node", "sql", "server.access")),
@@ -111,7 +117,12 @@ class ArchitectureTests {
     @ArchTest
     static final ArchRule sqlAndItsServersKnowOnlyTheNodesApi = noClasses()
             .that()
-            .resideInAnyPackage(ROOT + "sql..", ROOT + "server.tcp..", ROOT + "server.http..", ROOT + "server.hrana..")
+            .resideInAnyPackage(
+                    ROOT + "sql..",
+                    ROOT + "server.tcp..",
+                    ROOT + "server.shell..",
+                    ROOT + "server.http..",
+                    ROOT + "server.hrana..")
             .should()
             .dependOnClassesThat(resideInAPackage(ROOT + "node..").and(resideOutsideOfPackage(ROOT + "node.api..")));
 

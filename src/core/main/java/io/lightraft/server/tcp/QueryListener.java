@@ -7,7 +7,7 @@ import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
-import io.lightraft.server.tcp.table.Ansi;
+import io.lightraft.server.format.Ansi;
 import io.lightraft.sql.SqlEngine;
 import java.io.IOException;
 import java.net.InetSocketAddress;

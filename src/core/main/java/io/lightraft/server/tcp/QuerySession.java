@@ -5,8 +5,12 @@ import io.lightraft.common.tls.RefusedCertificates;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
+import io.lightraft.server.format.Ansi;
+import io.lightraft.server.shell.QueryShell;
+import io.lightraft.server.shell.ShellOutput;
+import io.lightraft.server.shell.ShellSettings;
+import io.lightraft.server.shell.StatementReader;
 import io.lightraft.server.tcp.TcpConnections.State;
-import io.lightraft.server.tcp.table.Ansi;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import java.io.BufferedWriter;
@@ -95,7 +99,12 @@ final class QuerySession implements Runnable {
         this.watchedOutput = new WatchedOutput(socket.getOutputStream(), wire);
         this.out = new BufferedWriter(new OutputStreamWriter(watchedOutput, StandardCharsets.UTF_8));
         this.login = new SessionLogin(login, session, socket.getInetAddress().getHostAddress());
-        this.shell = new QueryShell(engine, session, this.login, status, options, out, () -> stopping);
+        ShellSettings settings = new ShellSettings(Duration.ofMillis(options.statementTimeoutMillis()));
+        this.shell = new QueryShell(
+                new EngineBackend(engine, session, status, settings::readOptions),
+                new NodeHost(this.login, out, () -> stopping),
+                settings,
+                new ShellOutput(out, out, true));
         this.reader = new StatementReader(
                 options.maxStatementBytes(), memory, Duration.ofMillis(options.statementTimeoutMillis()), shell);
     }
@@ -156,13 +165,20 @@ final class QuerySession implements Runnable {
                 }
                 work(() -> reader.take(bytes, count));
             }
-            work(shell::end);
+            work(this::endShell);
         } catch (StatementReader.UnusableInputException e) {
-            work(shell::end);
+            work(this::endShell);
             out.write("\n" + Ansi.error(e.getMessage() + " The session ends."));
         }
         if (stopping) {
             out.write("\n" + Ansi.error("this node is shutting down. Connect to another one."));
+        }
+    }
+
+    private void endShell() throws IOException {
+        shell.end();
+        if (shell.hasBailed()) {
+            out.write(Ansi.error("ending the session after an error, because .bail is on."));
         }
     }
 

@@ -5,20 +5,16 @@ import io.lightraft.server.access.TooManyLoginsException;
 import io.lightraft.server.access.User;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.server.access.UsersUnknownException;
-import io.lightraft.server.tcp.table.TableWriter;
+import io.lightraft.server.shell.DotCommand;
+import io.lightraft.server.shell.ResultPrinter;
 import io.lightraft.sql.Session;
 import java.io.IOException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The login of an nc session. Confined to the session. */
 final class SessionLogin {
 
-    static final String COMMAND = ".login";
     static final String HOW = "log in with .login NAME PASSWORD, or .login TOKEN";
-
-    private static final Pattern NAME_AND_PASSWORD = Pattern.compile("\\S+\\s+(\\S+)\\s(.+)", Pattern.DOTALL);
 
     private final Login login;
     private final Session session;
@@ -44,23 +40,16 @@ final class SessionLogin {
         }
     }
 
-    /**
-     * Logs in. A semicolon or a space around a password is usually typed out of habit, but may belong to it. So the
-     * password is tried without them first, and then exactly as typed. Each try counts as a guess.
-     *
-     * @param argument what follows the command, without spaces around it and semicolons at its end
-     * @param line the whole command, as typed
-     */
-    void run(String argument, String line, TableWriter table) throws IOException {
-        String[] words = argument.split("\\s+", 2);
-        String header = words.length == 2 ? Login.basicHeader(words[0], words[1]) : "Bearer " + argument;
-        User found;
+    /** Logs in. Each spelling of the password that is tried counts as a guess. */
+    void run(DotCommand command, ResultPrinter table) throws IOException {
+        String header = "";
+        User found = null;
         try {
-            found = login.byHeader(header, address);
-            Matcher typed = NAME_AND_PASSWORD.matcher(line);
-            if (found == null && typed.matches()) {
-                header = Login.basicHeader(typed.group(1), typed.group(2));
-                found = login.byHeader(header, address); // if it is the same login, Login remembers the answer
+            for (String candidate : command.credentials()) {
+                if (found == null) {
+                    header = candidate;
+                    found = login.byHeader(header, address);
+                }
             }
         } catch (TooManyLoginsException | UsersUnknownException e) {
             table.error(String.valueOf(e.getMessage()));

@@ -1,10 +1,9 @@
 /**
- * The port for people with nc: SQL in, tables out.
+ * The port for people with nc. Each connection runs the shell of {@code server.shell} on this node.
  *
  * <pre>
- *   QueryListener ─► QuerySession ─► StatementReader ─► QueryShell ─┬─► sql.StatementQueue
- *                    a connection    splits the input               └─► DotCommands
- *                                                        answers ─► table.TableWriter
+ *   QueryListener ─► QuerySession ─► shell.QueryShell ─┬─► EngineBackend
+ *                    a connection                      └─► NodeHost
  * </pre>
  */
 @NullMarked

@@ -97,6 +97,31 @@ class DotCommandsTests extends ListenerTestSupport {
     }
 
     @Test
+    void modeAndHeadersChooseTheFormatAsInSqlite3() throws IOException {
+        String query = "SELECT 1 AS id, '=a, b' AS name, NULL AS n";
+        try (NcClient client = connect()) {
+            assertThat(client.ask(".mode csv")).isEmpty();
+            assertThat(client.ask(query)).isEqualTo("1,\"'=a, b\",\n");
+            assertThat(client.ask("CREATE TABLE t(a)")).isEmpty();
+            client.ask(".header ON");
+            client.ask(".mode csv --exact");
+            assertThat(client.ask(query)).isEqualTo("id,name,n\n1,\"=a, b\",\n");
+            client.ask(".mode list");
+            client.ask(".separator ;");
+            client.ask(".nullvalue -");
+            assertThat(client.ask(query)).isEqualTo("id;name;n\n1;=a, b;-\n");
+            assertThat(client.ask("SELECT nope")).isEqualTo(error("no such column: nope"));
+
+            assertThat(client.ask(".mode cvs")).contains("unknown mode", "csv, tsv");
+            assertThat(client.ask(".headers maybe")).contains("Usage: .headers on|off");
+            assertThat(client.ask(".mode")).isEqualTo("current output mode: list\n");
+            client.ask(".mode box --wrap 30");
+            client.ask(".headers off");
+            assertThat(client.ask("SELECT 1 AS one")).isEqualTo("+---+\n| 1 |\n+---+\n");
+        }
+    }
+
+    @Test
     void nodesShowsTheMembers() throws IOException {
         try (NcClient client = connect()) {
             assertThat(client.ask(".nodes"))

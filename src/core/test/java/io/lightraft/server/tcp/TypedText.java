@@ -1,6 +1,7 @@
 package io.lightraft.server.tcp;
 
-import io.lightraft.server.tcp.table.TableWriter;
+import io.lightraft.server.shell.ResultPrinter;
+import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.sql.apply.Oracle;
 import io.lightraft.sql.command.StatementResult;
 import java.io.IOException;
@@ -13,7 +14,7 @@ public final class TypedText {
 
     public static String of(StatementResult result) throws IOException {
         StringWriter text = new StringWriter();
-        Oracle.deliver(result, new TableWriter(text, 1));
+        Oracle.deliver(result, new ResultPrinter(new ShellOutput(text, text, true), 1));
         return text.toString();
     }
 }

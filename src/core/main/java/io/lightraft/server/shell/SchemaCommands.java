@@ -1,9 +1,6 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
-import io.lightraft.server.tcp.table.CellText;
-import io.lightraft.server.tcp.table.TableWriter;
-import io.lightraft.sql.Session;
-import io.lightraft.sql.SqlEngine;
+import io.lightraft.server.format.CellText;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.text.StatementScanner;
@@ -17,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs {@code .tables} and {@code .schema}, without the tables of SQLite and Lightraft themselves. Confined to the session.
  */
-record SchemaCommands(SqlEngine engine, Session session, ShellSettings settings, Writer out) {
+record SchemaCommands(ShellBackend backend, Writer out) {
 
     private static final String TABLES_AND_VIEWS = "SELECT name FROM sqlite_schema WHERE type IN ('table', 'view')"
             + " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND (?1 = '' OR name LIKE ?1) ORDER BY name";
@@ -33,30 +30,30 @@ record SchemaCommands(SqlEngine engine, Session session, ShellSettings settings,
     /**
      * @param pattern a LIKE pattern for the names; empty for all tables
      */
-    void listTables(String pattern, TableWriter table) throws IOException {
+    void listTables(String pattern, ResultPrinter table) throws IOException {
         query(new Statement(TABLES_AND_VIEWS, List.of(unquoted(pattern)), Map.of()), table);
     }
 
     /**
      * @param pattern a LIKE pattern for the names of the indexed tables; empty for all indexes
      */
-    void listIndexes(String pattern, TableWriter table) throws IOException {
+    void listIndexes(String pattern, ResultPrinter table) throws IOException {
         query(new Statement(INDEXES, List.of(unquoted(pattern)), Map.of()), table);
     }
 
-    void listDatabases(TableWriter table) throws IOException {
+    void listDatabases(ResultPrinter table) throws IOException {
         query(Statement.of("PRAGMA database_list"), table);
     }
 
     /** Prints the CREATE statements of the tables whose names match the argument, with their indexes and triggers. */
-    void print(String argument, TableWriter table) throws IOException {
+    void print(String argument, ResultPrinter table) throws IOException {
         String pattern = OPTIONS.matcher(argument).replaceFirst("");
         query(new Statement(SCHEMA, List.of(unquoted(pattern)), Map.of()), new SchemaPrinter(pattern, table));
     }
 
     /** Runs a query as if it were typed, so within a transaction it sees that transaction's changes. */
     private void query(Statement statement, ResultSink sink) throws IOException {
-        engine.run(session, statement, settings.readOptions(), sink);
+        backend.query(statement, sink);
     }
 
     /** Removes the quotes around a name. A name without quotes is kept whole, even if it has spaces. */
@@ -69,10 +66,10 @@ record SchemaCommands(SqlEngine engine, Session session, ShellSettings settings,
     private final class SchemaPrinter implements ResultSink {
 
         private final String tableName;
-        private final TableWriter table;
+        private final ResultPrinter table;
         private boolean found;
 
-        SchemaPrinter(String tableName, TableWriter table) {
+        SchemaPrinter(String tableName, ResultPrinter table) {
             this.tableName = tableName;
             this.table = table;
         }

@@ -1,4 +1,4 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.RequestMemory;
@@ -12,13 +12,13 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * Splits the input of an nc session into statements and dot commands, and passes each on as soon as its last byte
+ * Splits the input of a shell session into statements and dot commands, and passes each on as soon as its last byte
  * arrives. Buffers at most one of them. Confined to its session.
  */
-final class StatementReader implements AutoCloseable {
+public final class StatementReader implements AutoCloseable {
 
     /** Receives the statements and commands, in order. Lines are counted from 1. */
-    interface Receiver {
+    public interface Receiver {
 
         /** Receives a statement, without its semicolon. It may be empty. */
         void statement(String sql, int line) throws IOException;
@@ -39,12 +39,17 @@ final class StatementReader implements AutoCloseable {
         /** Whether a line ends a statement as a semicolon does. */
         boolean isLineByLine();
 
+        /** Whether {@code .once} names a file, and so ends with its line like any other command. */
+        default boolean hasFiles() {
+            return false;
+        }
+
         /** Whether the session is over, so that further input is ignored. */
         boolean isOver();
     }
 
     /** The client sent input after which the session can't go on. The message is for the client. */
-    static final class UnusableInputException extends IOException {
+    public static final class UnusableInputException extends IOException {
         UnusableInputException(String message) {
             super(message);
         }
@@ -93,7 +98,7 @@ final class StatementReader implements AutoCloseable {
      * @param maxBytes the longest statement allowed
      * @param timeout how long a long statement may wait for memory
      */
-    StatementReader(int maxBytes, RequestMemory memory, Duration timeout, Receiver receiver) {
+    public StatementReader(int maxBytes, RequestMemory memory, Duration timeout, Receiver receiver) {
         this.maxBytes = maxBytes;
         this.memory = memory;
         this.timeout = timeout;
@@ -101,7 +106,7 @@ final class StatementReader implements AutoCloseable {
         this.receiver = receiver;
     }
 
-    void take(byte[] bytes, int count) throws IOException {
+    public void take(byte[] bytes, int count) throws IOException {
         for (int i = 0; i < count; i++) {
             int b = bytes[i] & 0xFF;
             if (!encodingKnown) {
@@ -120,7 +125,7 @@ final class StatementReader implements AutoCloseable {
             length--; // drops the CR even within string literals, as sqlite3's shell does
         }
         if (inCommand) {
-            if ((b == ' ' || b == '\t') && !receiver.isLineByLine() && isOnceWithKey()) {
+            if ((b == ' ' || b == '\t') && !receiver.isLineByLine() && !receiver.hasFiles() && isOnceWithKey()) {
                 inCommand = false;
                 add(b);
                 prefix = length;
@@ -262,8 +267,21 @@ final class StatementReader implements AutoCloseable {
         share.close();
     }
 
+    /** Returns the statement that has begun and lacks its semicolon; empty if there is none. */
+    public String unfinished() {
+        return inCommand ? "" : new String(text, 0, length, StandardCharsets.UTF_8);
+    }
+
+    /** Ends input that is known to be complete, so that its last statement needs no semicolon. */
+    public void endComplete() throws IOException {
+        if (length > 0) {
+            finish();
+        }
+        scanner = new StatementScanner();
+    }
+
     /** Handles the end of the input. A last command runs without a line break, but a statement needs its semicolon. */
-    void end() throws IOException {
+    public void end() throws IOException {
         if (inCommand) {
             finish();
         } else if (length > 0) {

@@ -1,4 +1,4 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
@@ -6,12 +6,12 @@ import io.lightraft.sql.text.SqlText;
 import java.util.List;
 
 /**
- * A statement of an nc session, and the line where it was typed.
+ * A statement of a shell session, and the line where it was typed.
  *
  * @param line the line where it begins in the session's input, counted from 1
  * @param lineEnds a {@link Prompt} character for each line that ended after the statement; each shows a prompt
  */
-record TypedStatement(ParsedStatement parsed, int line, StringBuilder lineEnds) {
+record TypedStatement(Statement given, ParsedStatement parsed, int line, StringBuilder lineEnds) {
 
     /**
      * @param given one statement, or text that could not be run as one
@@ -19,6 +19,7 @@ record TypedStatement(ParsedStatement parsed, int line, StringBuilder lineEnds) 
     static TypedStatement of(Statement given, int line) {
         List<ParsedStatement> parsed = ParsedStatement.parse(given);
         return new TypedStatement(
+                given,
                 parsed.size() == 1 ? parsed.get(0) : ParsedStatement.of(SqlText.parse(given.sql())),
                 line,
                 new StringBuilder(1));

@@ -1,4 +1,4 @@
-package io.lightraft.server.tcp.table;
+package io.lightraft.server.format;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -48,6 +48,15 @@ public final class CellText {
             return "X'" + HEX.formatHex(blob) + "'";
         }
         return value instanceof Double real ? ofReal(real) : value.toString();
+    }
+
+    static String of(@Nullable Object value, String nullValue) {
+        return value == null ? nullValue : of(value);
+    }
+
+    /** Formats a REAL for SQL and JSON. They have no word for infinity, but read a number that is too large as it. */
+    static String ofNumber(double real) {
+        return Double.isInfinite(real) ? (real > 0 ? "9e999" : "-9e999") : ofReal(real);
     }
 
     /** Formats a REAL as SQLite does, with the fewest digits that parse back to the same number. */

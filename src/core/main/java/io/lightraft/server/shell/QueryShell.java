@@ -1,12 +1,6 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.server.tcp.table.Ansi;
-import io.lightraft.server.tcp.table.TableWriter;
-import io.lightraft.sql.Session;
-import io.lightraft.sql.SqlEngine;
-import io.lightraft.sql.StatementQueue;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.SqlErrors;
@@ -15,35 +9,33 @@ import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.QueuedStatement;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
-import java.io.Writer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the statements and dot commands of an nc session in order. Statements that arrive together run together, and are
+ * Runs the statements and dot commands of a shell session in order. Statements that arrive together run together, and are
  * answered as if they had come one by one. Confined to its session.
  */
-final class QueryShell implements StatementReader.Receiver {
+public final class QueryShell implements StatementReader.Receiver {
 
     private static final Logger LOG = LoggerFactory.getLogger(QueryShell.class);
 
-    private final SqlEngine engine;
-    private final Session session;
-    private final SessionLogin login;
-    private final Writer out;
+    /** Input that is fed to the shell from within a command. */
+    public interface Script {
+        void feed() throws IOException;
+    }
+
+    private final ShellBackend backend;
+    private final ShellHost host;
+    private final ShellOutput out;
     private final ShellSettings settings;
-    private final BooleanSupplier stopping;
-    private final Failures failures = new Failures();
+    private final Failures failures;
     private final Prompt prompt;
     private final ParameterCommands parameters;
     private final DotCommands dotCommands;
-    private final StatementQueue queue;
     /** The statement that was queued last. */
     private @Nullable TypedStatement last;
     /** Whether a transaction was open before the statements that are running. */
@@ -51,24 +43,55 @@ final class QueryShell implements StatementReader.Receiver {
 
     private long startNanos;
 
-    QueryShell(
-            SqlEngine engine,
-            Session session,
-            SessionLogin login,
-            Supplier<ReplicaStatus> status,
-            QueryListenerOptions options,
-            Writer out,
-            BooleanSupplier stopping) {
-        this.engine = engine;
-        this.session = session;
-        this.login = login;
+    public QueryShell(ShellBackend backend, ShellHost host, ShellSettings settings, ShellOutput out) {
+        this.backend = backend;
+        this.host = host;
+        this.settings = settings;
         this.out = out;
-        this.stopping = stopping;
-        this.settings = new ShellSettings(Duration.ofMillis(options.statementTimeoutMillis()));
-        this.queue = new StatementQueue(engine, session, settings::readOptions);
-        this.prompt = new Prompt(session, failures, out);
-        this.parameters = new ParameterCommands(engine, session, settings, out);
-        this.dotCommands = new DotCommands(engine, session, login, status, settings, failures, parameters, out);
+        this.failures = new Failures(host.hasFiles());
+        this.prompt = new Prompt(backend, failures, out, host);
+        this.parameters = new ParameterCommands(backend, out);
+        this.dotCommands = new DotCommands(backend, host, settings, failures, parameters, out);
+        out.onFileFailure(failures::notSaved);
+    }
+
+    /** Returns the names of the dot commands. */
+    public List<String> commands() {
+        return dotCommands.helpEntries().stream()
+                .map(entry -> entry.substring(0, entry.indexOf(' ')))
+                .distinct()
+                .toList();
+    }
+
+    /** Makes the first error end the session, as {@code .bail on} does. */
+    public void stopAtFirstError() {
+        failures.bail(Failures.Bail.ON);
+    }
+
+    /** Runs a script. Its first error ends it, unless {@code .bail} is off. It ends the session only if that is on. */
+    public void runScript(Script script) throws IOException {
+        boolean temporary = failures.bail() == Failures.Bail.AUTO;
+        if (temporary) {
+            stopAtFirstError();
+        }
+        try {
+            script.feed();
+            runPending();
+        } finally {
+            if (temporary) {
+                failures.bail(Failures.Bail.AUTO);
+            }
+        }
+    }
+
+    /** Returns why a write outside the session may not run now, or null if it may. */
+    public @Nullable String whyNoSeparateWrite() {
+        if (backend.isInTransaction() || failures.lostTransaction()) {
+            return "it can't be part of a transaction. COMMIT or ROLLBACK first.";
+        }
+        return failures.holdsWrites()
+                ? "it may depend on an earlier write that failed. Type .continue to let writes run again."
+                : null;
     }
 
     @Override
@@ -79,7 +102,7 @@ final class QueryShell implements StatementReader.Receiver {
         TypedStatement typed = TypedStatement.of(parameters.bind(Statement.of(sql)), line);
         boolean beginsLine = last == null || last.endsLine();
         last = typed;
-        queue.add(new QueuedInput(typed, beginsLine));
+        backend.add(new QueuedInput(typed, beginsLine));
         if (!typed.parsed().control().isNone()) {
             runPending(); // a COMMIT that waits would keep the write lock
         }
@@ -87,16 +110,17 @@ final class QueryShell implements StatementReader.Receiver {
 
     /** Whether the client may run statements. If not, the session ends, as whatever follows would be refused as well. */
     private boolean isLoggedIn() throws IOException {
-        if (login.isMissing() && !isOver()) {
-            out.write(Ansi.error(SessionLogin.HOW + " first. Nothing was done; the session ends."));
+        String missing = host.missingLogin();
+        if (missing != null && !isOver()) {
+            out.error(missing + " Nothing was done; the session ends.");
             settings.quit = true;
         }
         return !settings.quit;
     }
 
     /** Runs the pending statements. Call this before waiting for input; until then more statements may join them. */
-    void runPending() throws IOException {
-        queue.flush();
+    public void runPending() throws IOException {
+        backend.flush();
         last = null;
     }
 
@@ -119,23 +143,25 @@ final class QueryShell implements StatementReader.Receiver {
     }
 
     private void printTime() throws IOException {
-        out.write(String.format(Locale.ROOT, "Time: %.3f ms\n", (System.nanoTime() - startNanos) / 1e6));
+        out.notice(String.format(Locale.ROOT, "Time: %.3f ms\n", (System.nanoTime() - startNanos) / 1e6));
     }
 
     @Override
     public void command(String command, int line) throws IOException {
         runPending();
-        if (isOver() || DotCommands.needsLogin(command) && !isLoggedIn()) {
+        DotCommand typed = DotCommand.of(command);
+        if (isOver() || typed.needsLogin() && !isLoggedIn()) {
             return;
         }
-        TableWriter table = new TableWriter(out, line);
+        ResultPrinter table = new ResultPrinter(out, line);
         boolean timed = settings.timer;
         startNanos = System.nanoTime();
         try {
-            dotCommands.dispatch(command, table);
+            dotCommands.dispatch(typed, table);
         } catch (RuntimeException | OutOfMemoryError e) {
             report(e, table);
         }
+        out.answered(false);
         if (timed) {
             printTime();
         }
@@ -148,16 +174,16 @@ final class QueryShell implements StatementReader.Receiver {
     public void unreadable(String problem, String text, int line) throws IOException {
         runPending();
         if (!isOver()) {
-            new TableWriter(out, line).error(problem);
+            new ResultPrinter(out, line).error(problem);
             failures.failed(
-                    TypedStatement.of(Statement.of(text), line), SqlErrors.REFUSED, problem, session.isInTransaction());
+                    TypedStatement.of(Statement.of(text), line), SqlErrors.REFUSED, problem, backend.isInTransaction());
         }
     }
 
     @Override
     public void lineEnded(boolean withinStatement) throws IOException {
         char lineEnd = withinStatement ? Prompt.WITHIN_STATEMENT : Prompt.BETWEEN_STATEMENTS;
-        if (last != null && !queue.isEmpty()) {
+        if (last != null && backend.hasPending()) {
             last.lineEnds().append(lineEnd);
         } else if (!isOver()) {
             if (!withinStatement) {
@@ -173,20 +199,27 @@ final class QueryShell implements StatementReader.Receiver {
     }
 
     @Override
+    public boolean hasFiles() {
+        return host.hasFiles();
+    }
+
+    @Override
     public boolean isOver() {
-        return settings.quit || failures.endsSession() || stopping.getAsBoolean();
+        return settings.quit || failures.endsSession() || host.isStopping();
     }
 
     /** Runs the pending statements, and writes the session's closing messages. */
-    void end() throws IOException {
+    public void end() throws IOException {
         runPending();
-        if (session.isInTransaction()) {
-            out.write("the transaction was rolled back because the session ended without COMMIT\n");
+        if (backend.isInTransaction()) {
+            out.notice("the transaction was rolled back because the session ended without COMMIT\n");
         }
-        out.write(failures.count());
-        if (failures.endsSession()) {
-            out.write(Ansi.error("ending the session after an error, because .bail is on."));
-        }
+        out.notice(failures.count());
+    }
+
+    /** Whether an error has ended the session, because {@code .bail} is on. */
+    public boolean hasBailed() {
+        return failures.endsSession();
     }
 
     /** A typed statement, which prints its answer and the prompts after it, as if it had come alone. */
@@ -195,19 +228,26 @@ final class QueryShell implements StatementReader.Receiver {
         private final TypedStatement typed;
         private final boolean beginsLine;
         private final TransactionControl control;
-        private final TableWriter table;
+        private final ResultPrinter table;
         private boolean hasRows;
+        /** Whether it is a failed savepoint statement, after which a transaction should still be open. */
+        private boolean losesTransaction;
 
         QueuedInput(TypedStatement typed, boolean beginsLine) {
             this.typed = typed;
             this.beginsLine = beginsLine;
             control = typed.parsed().control();
-            table = new TableWriter(out, typed.line());
+            table = new ResultPrinter(out, typed.line());
         }
 
         @Override
         public ParsedStatement parsed() {
             return typed.parsed();
+        }
+
+        @Override
+        public Statement given() {
+            return typed.given();
         }
 
         /** A failure ends its line; with {@code .bail on} it ends all of them. */
@@ -225,7 +265,7 @@ final class QueryShell implements StatementReader.Receiver {
                 return false;
             }
             if (!failures.mayRun(typed)) {
-                String notice = failures.notRun(typed, session.isInTransaction());
+                String notice = failures.notRun(typed, backend.isInTransaction());
                 if (notice != null) {
                     table.error(notice);
                 }
@@ -234,14 +274,14 @@ final class QueryShell implements StatementReader.Receiver {
             }
             String whyNotCommitted = failures.commits(control) ? failures.whyNotCommitted() : null;
             if (whyNotCommitted != null) {
-                engine.close(session);
+                backend.rollBack();
                 table.error(whyNotCommitted);
             } else if (failures.lostTransaction() && control.ends()) {
                 failures.succeeded(control);
-                out.write("OK\n");
+                out.confirm("OK\n");
             } else {
                 out.flush(); // it may take long
-                wasInTransaction = session.isInTransaction();
+                wasInTransaction = backend.isInTransaction();
                 startNanos = System.nanoTime();
                 return true;
             }
@@ -250,7 +290,7 @@ final class QueryShell implements StatementReader.Receiver {
         }
 
         @Override
-        public void columns(List<Column> columns) {
+        public void columns(List<Column> columns) throws IOException {
             hasRows = !columns.isEmpty();
             table.columns(columns);
         }
@@ -291,6 +331,7 @@ final class QueryShell implements StatementReader.Receiver {
             boolean mustRollBack =
                     control.isNone() || control.isSavepoint() ? wasInTransaction : !wasInTransaction && control.opens();
             failures.failed(typed, code, message, mustRollBack);
+            losesTransaction = wasInTransaction && control.isSavepoint() && !failures.commits(control);
             answered();
         }
 
@@ -301,6 +342,7 @@ final class QueryShell implements StatementReader.Receiver {
         }
 
         private void answered() throws IOException {
+            out.answered(true);
             if (settings.timer) {
                 printTime();
             }
@@ -309,10 +351,10 @@ final class QueryShell implements StatementReader.Receiver {
         }
 
         private void followTransaction() {
-            if (session.isInTransaction()) {
+            if (backend.isInTransaction()) {
                 return;
             }
-            if (control.isNone() ? wasInTransaction : control.isBegin()) {
+            if (control.isNone() ? wasInTransaction : control.isBegin() || losesTransaction) {
                 failures.transactionLost();
             } else if (!control.isNone()) {
                 failures.transactionEnded();

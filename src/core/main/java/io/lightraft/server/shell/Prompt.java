@@ -1,11 +1,9 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
-import io.lightraft.sql.Session;
 import java.io.IOException;
-import java.io.Writer;
 
 /**
- * Writes the prompt of an nc session after each line. Confined to the session.
+ * Writes the prompt of a shell session after each line. Confined to the session.
  *
  * <pre>
  * lightraft=#     a statement can begin
@@ -14,17 +12,15 @@ import java.io.Writer;
  * lightraft=!#    COMMIT will roll the transaction back
  * </pre>
  */
-record Prompt(Session session, Failures failures, Writer out) {
+record Prompt(ShellBackend backend, Failures failures, ShellOutput out, ShellHost host) {
 
     static final char BETWEEN_STATEMENTS = '=';
     static final char WITHIN_STATEMENT = '-';
 
     void write(char lineEnd) throws IOException {
-        boolean inTransaction = session.isInTransaction();
-        out.write(failures.notice(inTransaction));
-        out.write("lightraft");
-        out.write(lineEnd);
-        out.write(failures.mustRollBack() ? "!# " : inTransaction ? "*# " : "# ");
+        boolean inTransaction = backend.isInTransaction();
+        out.notice(failures.notice(inTransaction));
+        host.prompt("lightraft" + lineEnd + (failures.mustRollBack() ? "!# " : inTransaction ? "*# " : "# "));
     }
 
     /** Writes a prompt for each line that ended after this statement. */

@@ -1,4 +1,4 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,29 +1,19 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
-import io.lightraft.backup.dump.ShellCommand;
 import io.lightraft.common.DurationText;
-import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.server.tcp.table.TableWriter;
-import io.lightraft.sql.Session;
-import io.lightraft.sql.SqlEngine;
+import io.lightraft.server.format.OutputMode;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.api.ReadLevel;
-import io.lightraft.sql.api.WriteOptions;
-import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.StatementScanner;
 import java.io.IOException;
-import java.io.Writer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs commands that begin with a dot, such as {@code .help}, {@code .status} and {@code .tables}. Confined to the session.
@@ -40,96 +30,74 @@ final class DotCommands {
                                   later writes are skipped, because they may depend on it
             .exit                 end the session
             .help                 this text
+            .headers [on|off]     whether results begin with the column names
             .login NAME PASSWORD  log in as this user; or use .login TOKEN
+            .mode [MODE]          the output format: %s
+                                  csv --exact: no apostrophe before text that looks like a formula
             .multiline [on|off]   off: a line ends a statement, too
             .nodes                the members of the cluster
+            .nullvalue TEXT       what to print for NULL
             .once KEY STATEMENT;  a write with an idempotency key: a retry returns the first result
             .parameter set :NAME VALUE, unset :NAME, list, clear: values for the statements that follow
             .quit                 end the session
             .schema [PATTERN]     the CREATE statements of all tables, or of the matching ones
+            .separator COL [ROW]  what to print between columns, and after rows
             .status               this node's state
             .tables [PATTERN]     the names of tables and views
             .timer [on|off]       on: print how long each statement took
-            .indexes, .databases and .show are as in sqlite3. .headers, .mode and other output options
-            are accepted, and change nothing.
+            """;
+
+    private static final String HELP_END = """
+            .indexes, .databases and .show are as in sqlite3. .width and other options are accepted, and change nothing.
             Anything else is SQL: a statement ends at its ; and may span lines. Errors name the line where it began.
             """;
 
     private static final Set<String> WITHOUT_ARGUMENT = Set.of(".continue", ".nodes", ".status");
-    private static final Set<String> WITHOUT_LOGIN = Set.of(SessionLogin.COMMAND, ".help", ".quit", ".exit");
 
     /** Commands of sqlite3 that are accepted and do nothing: they change how it prints, or what it protects. */
     private static final Set<String> WITHOUT_EFFECT =
-            Set.of((".binary .changes .connection .crlf .crnl .dbconfig .echo .eqp .explain .header .headers .log .mode"
-                            + " .nullvalue .progress .prompt .scanstats .separator .stats .timeout .trace .width")
+            Set.of((".binary .changes .connection .crlf .crnl .dbconfig .echo .eqp .explain .log"
+                            + " .progress .prompt .scanstats .stats .timeout .trace .width")
                     .split(" "));
 
-    /** The commands of sqlite3 that may be abbreviated to their first letters. */
-    private static final List<String> ABBREVIATED =
-            List.of((".databases .fullschema .headers .help .indexes .mode .nullvalue .parameter .print .quit .schema"
-                            + " .separator .show .tables .timeout .timer .width")
-                    .split(" "));
-
-    private static final Pattern ONCE = Pattern.compile("(?is)\\.once\\s+\\S+(?<gap>\\s+)(?<sql>.*)");
-
-    private final SqlEngine engine;
-    private final Session session;
-    private final SessionLogin login;
-    private final Supplier<ReplicaStatus> status;
+    private final ShellBackend backend;
+    private final ShellHost host;
     private final ShellSettings settings;
     private final Failures failures;
     private final SchemaCommands schema;
     private final ParameterCommands parameters;
-    private final Writer out;
+    private final FormatCommands formats;
+    private final ShellOutput out;
 
     DotCommands(
-            SqlEngine engine,
-            Session session,
-            SessionLogin login,
-            Supplier<ReplicaStatus> status,
+            ShellBackend backend,
+            ShellHost host,
             ShellSettings settings,
             Failures failures,
             ParameterCommands parameters,
-            Writer out) {
+            ShellOutput out) {
         this.parameters = parameters;
-        this.engine = engine;
-        this.session = session;
-        this.login = login;
-        this.status = status;
+        this.backend = backend;
+        this.host = host;
         this.settings = settings;
         this.failures = failures;
-        this.schema = new SchemaCommands(engine, session, settings, out);
+        this.schema = new SchemaCommands(backend, out);
+        this.formats = new FormatCommands(out);
         this.out = out;
     }
 
-    /** Whether sqlite3 would read or write a file for this command, or run a program. Later writes may rely on that. */
-    static boolean usesFiles(String line) {
-        if (!line.startsWith(".") || commandOf(line).equals(".parameter")) {
-            return false;
+    /** Returns the entries of the help, each of which begins with its command. */
+    List<String> helpEntries() {
+        String text = HELP.formatted(levels(), OutputMode.names()) + host.help();
+        return Stream.of(text.split("(?m)^(?=\\.)")).sorted().toList();
+    }
+
+    void dispatch(DotCommand typed, ResultPrinter table) throws IOException {
+        if (host.run(typed, table)) {
+            return;
         }
-        Matcher once = ONCE.matcher(line);
-        if (once.matches()) {
-            SqlHead head = SqlHead.of(once.group("sql"));
-            return !head.countsRows() && !head.changesSchema();
-        }
-        ShellCommand meaning = ShellCommand.of(line);
-        return meaning == ShellCommand.SAVES || meaning == ShellCommand.REFUSED;
-    }
-
-    /** Whether the command may only run after a login, if the cluster has users. */
-    static boolean needsLogin(String line) {
-        return !WITHOUT_LOGIN.contains(commandOf(line));
-    }
-
-    /** Returns the full name of a line's command, in lower case. */
-    private static String commandOf(String line) {
-        return expandAbbreviation(withoutSemicolon(line).split("\\s+", 2)[0].toLowerCase(Locale.ROOT));
-    }
-
-    void dispatch(String line, TableWriter table) throws IOException {
-        String[] words = withoutSemicolon(line).split("\\s+", 2);
-        String command = commandOf(line);
-        String argument = words.length > 1 ? words[1] : "";
+        String command = typed.name();
+        String argument = typed.argument();
         if (WITHOUT_ARGUMENT.contains(command) && !argument.isEmpty()) {
             table.error(command + " takes no argument, but got \"" + argument + "\". Usage: " + command);
             return;
@@ -138,37 +106,25 @@ final class DotCommands {
             case ".bail" -> bail(argument, table);
             case ".consistency" -> consistency(argument, table);
             case ".databases" -> schema.listDatabases(table);
-            case ".continue" -> out.write(failures.resume());
+            case ".continue" -> out.notice(failures.resume());
             case ".fullschema" -> schema.print("", table);
             case ".help" -> help(argument, table);
             case ".indexes", ".indices" -> schema.listIndexes(argument, table);
-            case SessionLogin.COMMAND -> login.run(argument, line, table);
+            case ".headers" -> formats.headers(argument, table);
+            case ".mode" -> formats.mode(typed.words(), table);
+            case ".nullvalue" -> formats.nullValue(typed.words(), table);
+            case ".separator" -> formats.separator(typed, table);
             case ".multiline" -> settings.multiline = onOrOff(command, argument, settings.multiline, table);
-            case ".nodes" -> StatusTables.nodes(status.get(), table);
-            case ".once" -> once(line, argument, table);
+            case ".nodes" -> StatusTables.nodes(backend.status(), table);
+            case ".once" -> once(typed, table);
             case ".parameter" -> parameters.run(argument, table);
-            case ".print" -> out.write(String.join(" ", CommandWords.of(argument)) + "\n");
+            case ".print" -> out.write(String.join(" ", typed.words()) + "\n");
             case ".quit", ".exit" -> settings.quit = true;
             case ".schema" -> schema.print(argument, table);
             case ".show" -> show();
-            case ".status" -> StatusTables.status(status.get(), table);
+            case ".status" -> StatusTables.status(backend.status(), table);
             case ".tables" -> schema.listTables(argument, table);
             case ".timer" -> settings.timer = onOrOff(command, argument, settings.timer, table);
-            case ".import", ".open", ".read", ".restore" ->
-                table.failed(
-                        SqlErrors.REFUSED,
-                        command
-                                + " is not supported: a node can't read your files. Send the SQL itself, for example with"
-                                + " nc HOST PORT < FILE");
-            case ".backup", ".dump", ".excel", ".output", ".save" -> {
-                if (usesFiles(line)) {
-                    table.error(command
-                            + " is not supported: a node can't write your files. Use java -jar lightraft.jar backup"
-                            + " app.sql (docs/backups.md)");
-                }
-            }
-            case ".cd", ".shell", ".system" ->
-                table.error(command + " is not supported: a node can't run programs. Run it in your own shell.");
             default -> {
                 if (!WITHOUT_EFFECT.contains(command)) {
                     table.error("unknown command " + command + ". Type .help for a list.");
@@ -177,22 +133,14 @@ final class DotCommands {
         }
     }
 
-    private static String expandAbbreviation(String command) {
-        List<String> meant =
-                ABBREVIATED.stream().filter(name -> name.startsWith(command)).toList();
-        boolean known = meant.size() == 1 || !meant.isEmpty() && command.length() > 3;
-        return known ? meant.get(0) : command;
-    }
-
     /** Prints the whole help, or only the entries of the commands that begin with the argument. */
-    private void help(String argument, TableWriter table) throws IOException {
+    private void help(String argument, ResultPrinter table) throws IOException {
         String beginning = argument.startsWith(".") ? argument : "." + argument;
         StringBuilder found = new StringBuilder();
-        boolean asked = false;
-        for (String line : HELP.formatted(levels()).split("(?<=\n)")) {
-            asked = line.startsWith(" ") ? asked : line.startsWith(beginning);
-            found.append(asked || argument.isEmpty() ? line : "");
-        }
+        helpEntries().stream().filter(entry -> entry.startsWith(beginning)).forEach(found::append);
+        HELP_END.lines()
+                .filter(line -> argument.isEmpty() || line.startsWith(beginning))
+                .forEach(line -> found.append(line).append('\n'));
         if (found.isEmpty()) {
             table.error("no help for " + beginning + ". Type .help for a list of commands.");
         } else {
@@ -207,7 +155,7 @@ final class DotCommands {
                 + "       timer: " + (settings.timer ? "on" : "off") + "\n");
     }
 
-    private void bail(String argument, TableWriter table) throws IOException {
+    private void bail(String argument, ResultPrinter table) throws IOException {
         if (argument.isEmpty()) {
             out.write(failures.bail().name().toLowerCase(Locale.ROOT) + "\n");
             return;
@@ -221,7 +169,7 @@ final class DotCommands {
         table.error("invalid argument \"" + argument + "\". Usage: .bail on|off|auto");
     }
 
-    private void consistency(String argument, TableWriter table) throws IOException {
+    private void consistency(String argument, ResultPrinter table) throws IOException {
         if (argument.isEmpty()) {
             out.write(name(settings.readLevel)
                     + (settings.freshness == null ? "" : " " + settings.freshness.toMillis() + "ms") + "\n");
@@ -253,16 +201,13 @@ final class DotCommands {
         settings.readLevel = level;
     }
 
-    private void once(String line, String argument, TableWriter table) throws IOException {
-        String[] words = argument.split("\\s+", 2);
-        Matcher parts = ONCE.matcher(line);
-        // sqlite3's .once FILE, with a space at the end of its line, has been joined with the query after it.
-        boolean savesQuery = parts.matches() && parts.group("gap").contains("\n") && usesFiles(line);
-        if (words.length < 2 || savesQuery) {
+    private void once(DotCommand typed, ResultPrinter table) throws IOException {
+        String[] words = typed.argument().split("\\s+", 2);
+        if (words.length < 2 || typed.savesQuery()) {
             table.error("the key or the statement is missing. Usage: .once KEY STATEMENT");
             return;
         }
-        if (session.isInTransaction()) {
+        if (backend.isInTransaction() || failures.lostTransaction()) {
             table.error(".once can't be used while a transaction is open. COMMIT or ROLLBACK it first.");
             return;
         }
@@ -275,8 +220,7 @@ final class DotCommands {
                 .map(sql -> parameters.bind(Statement.of(sql)))
                 .toList();
         try {
-            engine.execute(
-                    session, statements, new WriteOptions(statements.size() > 1, settings.timeout, words[0]), table);
+            backend.writeOnce(words[0], statements, table);
             if (statements.size() > 1 && table.hasFailed()) {
                 table.error("no statement on this line was applied");
             }
@@ -293,7 +237,7 @@ final class DotCommands {
         return level.name().toLowerCase(Locale.ROOT);
     }
 
-    private boolean onOrOff(String command, String argument, boolean now, TableWriter table) throws IOException {
+    private boolean onOrOff(String command, String argument, boolean now, ResultPrinter table) throws IOException {
         switch (argument.toLowerCase(Locale.ROOT)) {
             case "on":
                 return true;
@@ -306,14 +250,5 @@ final class DotCommands {
                 table.error("invalid argument \"" + argument + "\". Usage: " + command + " on|off");
                 return now;
         }
-    }
-
-    /** Removes trailing semicolons, as people end commands the way they end SQL. */
-    private static String withoutSemicolon(String line) {
-        int end = line.length();
-        while (end > 0 && (line.charAt(end - 1) == ';' || Character.isWhitespace(line.charAt(end - 1)))) {
-            end--;
-        }
-        return line.substring(0, end).strip();
     }
 }

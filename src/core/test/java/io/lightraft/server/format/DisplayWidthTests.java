@@ -1,4 +1,4 @@
-package io.lightraft.server.tcp.table;
+package io.lightraft.server.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

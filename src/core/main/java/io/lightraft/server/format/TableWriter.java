@@ -1,7 +1,5 @@
-package io.lightraft.server.tcp.table;
+package io.lightraft.server.format;
 
-import io.lightraft.sql.api.ResultSink;
-import io.lightraft.sql.command.Column;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayList;
@@ -10,11 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws results as bordered tables as they arrive. The first rows decide the column widths, and are held back until
+ * Draws a result as a bordered table as it arrives. The first rows decide the column widths, and are held back until
  * there are enough of them, by count or size. A later, wider cell runs over its border rather than being cut. A cell
  * with several lines continues below, in the same column.
  */
-public final class TableWriter implements ResultSink {
+final class TableWriter implements RowWriter {
 
     private static final int HEAD_ROWS = 200;
     private static final int HEAD_CHARS = 64 * 1024;
@@ -23,40 +21,30 @@ public final class TableWriter implements ResultSink {
     private static final String SPACES = " ".repeat(MAX_COLUMN_WIDTH);
 
     private final Writer out;
-    private final int line;
+    private final String[] names;
+    private final boolean headers;
+    private final String nullValue;
+    private final int[] widths;
     private final List<String[]> head = new ArrayList<>();
     private int headChars;
-    private String[] names = {};
-    private int[] widths = {};
-    private boolean holdsHead;
-    private boolean tableOpen;
-    private boolean failed;
-    private int code;
+    private boolean holdsHead = true;
 
-    /**
-     * Creates a writer for one statement or command.
-     *
-     * @param line the line where it begins in the session's input; error messages name it
-     */
-    public TableWriter(Writer out, int line) {
+    TableWriter(Writer out, List<String> names, boolean headers, String nullValue) {
         this.out = out;
-        this.line = line;
-    }
-
-    @Override
-    public void columns(List<Column> columns) {
-        names = columns.stream().map(Column::name).toArray(String[]::new);
-        widths = new int[names.length];
-        widen(names);
-        head.clear();
-        headChars = 0;
-        holdsHead = true;
-        tableOpen = true;
+        this.names = names.toArray(String[]::new);
+        this.headers = headers;
+        this.nullValue = nullValue;
+        widths = new int[names.size()];
+        if (headers) {
+            widen(this.names);
+        }
     }
 
     @Override
     public void row(@Nullable Object[] values) throws IOException {
-        String[] cells = Arrays.stream(values).map(CellText::of).toArray(String[]::new);
+        String[] cells = Arrays.stream(values)
+                .map(value -> CellText.of(value, nullValue))
+                .toArray(String[]::new);
         if (!holdsHead) {
             writeRow(cells);
             return;
@@ -72,55 +60,22 @@ public final class TableWriter implements ResultSink {
     }
 
     @Override
-    public void endOfRows() throws IOException {
-        if (names.length == 0) {
-            tableOpen = false;
-            out.write("OK\n");
-        }
-        closeTable();
-    }
-
-    @Override
-    public void changed(long rowsAffected, long lastInsertRowid) throws IOException {
-        closeTable();
-        out.write(rowsAffected + (rowsAffected == 1 ? " row affected\n" : " rows affected\n"));
-    }
-
-    @Override
-    public void failed(int newCode, String message) throws IOException {
-        code = newCode;
-        error(message);
-    }
-
-    /** The error code of the last statement that failed, 0 if none did. */
-    public int code() {
-        return code;
-    }
-
-    /** Whether there was an error. */
-    public boolean hasFailed() {
-        return failed;
-    }
-
-    /** Writes an error line, below the table that the error cut short. A table without any rows is not drawn. */
-    public void error(String message) throws IOException {
-        failed = true;
-        if (holdsHead && head.isEmpty()) {
-            tableOpen = false;
-        }
-        closeTable();
-        out.write(Ansi.error(message + " (line " + line + ")"));
-    }
-
-    private void closeTable() throws IOException {
-        if (!tableOpen) {
-            return;
-        }
-        tableOpen = false;
-        if (names.length > 0) {
+    public void end() throws IOException {
+        if (headers || hasRows()) {
             writeHead();
             writeBorder();
         }
+    }
+
+    @Override
+    public void abort() throws IOException {
+        if (hasRows()) {
+            end();
+        }
+    }
+
+    private boolean hasRows() {
+        return !holdsHead || !head.isEmpty();
     }
 
     private void widen(String[] cells) {
@@ -135,8 +90,10 @@ public final class TableWriter implements ResultSink {
         }
         holdsHead = false;
         writeBorder();
-        writeRow(names);
-        writeBorder();
+        if (headers) {
+            writeRow(names);
+            writeBorder();
+        }
         for (String[] cells : head) {
             writeRow(cells);
         }

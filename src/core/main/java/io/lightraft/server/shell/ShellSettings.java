@@ -1,12 +1,12 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of an nc session. Dot commands change all of them but the timeout. Confined to the session. */
-final class ShellSettings {
+/** The settings of a shell session. Dot commands change all of them but the timeout. Confined to the session. */
+public final class ShellSettings {
 
     ReadLevel readLevel = ReadLevel.LINEARIZABLE;
 
@@ -19,13 +19,13 @@ final class ShellSettings {
     boolean quit;
 
     /** How long a statement may wait for a leader, or for others who write. */
-    final Duration timeout;
+    private final Duration timeout;
 
-    ShellSettings(Duration timeout) {
+    public ShellSettings(Duration timeout) {
         this.timeout = timeout;
     }
 
-    ReadOptions readOptions() {
+    public ReadOptions readOptions() {
         return new ReadOptions(readLevel, freshness, timeout, false);
     }
 }

@@ -1,10 +1,9 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
-import io.lightraft.server.tcp.table.TableWriter;
 import io.lightraft.sql.command.Column;
 import java.io.IOException;
 import java.util.List;
@@ -19,7 +18,7 @@ final class StatusTables {
 
     private StatusTables() {}
 
-    static void status(ReplicaStatus status, TableWriter table) throws IOException {
+    static void status(ReplicaStatus status, ResultPrinter table) throws IOException {
         table.columns(columns("property", "value"));
         row(table, "nodeId", status.nodeId().index());
         row(table, "role", status.role().name());
@@ -37,7 +36,7 @@ final class StatusTables {
         table.endOfRows();
     }
 
-    static void nodes(ReplicaStatus status, TableWriter table) throws IOException {
+    static void nodes(ReplicaStatus status, ResultPrinter table) throws IOException {
         table.columns(columns(
                 "nodeId",
                 "clientAddress",
@@ -69,7 +68,7 @@ final class StatusTables {
         return Stream.of(names).map(name -> new Column(name, null)).toList();
     }
 
-    private static void row(TableWriter table, @Nullable Object... values) throws IOException {
+    private static void row(ResultPrinter table, @Nullable Object... values) throws IOException {
         table.row(values);
     }
 

@@ -1,4 +1,4 @@
-package io.lightraft.server.tcp.table;
+package io.lightraft.server.format;
 
 import java.util.Arrays;
 

@@ -1,7 +1,9 @@
-package io.lightraft.server.tcp.table;
+package io.lightraft.server.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.server.shell.ResultPrinter;
+import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.server.tcp.ListenerTestSupport;
 import io.lightraft.sql.command.Column;
 import java.io.IOException;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class TableWriterTests {
 
     private final StringWriter out = new StringWriter();
-    private final TableWriter table = new TableWriter(out, 7);
+    private final ResultPrinter table = new ResultPrinter(new ShellOutput(out, out, true), 7);
 
     private void columns(String... names) throws IOException {
         table.columns(Stream.of(names).map(name -> new Column(name, null)).toList());

@@ -1,4 +1,4 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.text.Savepoints;
@@ -13,14 +13,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers what has failed in an nc session, and decides what must not run or commit as a result:
+ * Remembers what has failed in a shell session, and decides what must not run or commit as a result:
  *
  * <pre>
  * any statement                          no later write on its line runs, as sqlite3 abandons the line there
  * a statement within a transaction       COMMIT rolls back
  * one that rolled its transaction back   nothing runs up to COMMIT or ROLLBACK: it was meant for that transaction
  * a write, by Lightraft's fault          no write runs until .continue: it may rely on the missing one
- * a command that needs a file            the same
+ * a command that needs a node's file     the same
+ * a result that could not be saved       the same
  * COMMIT, with TEMP objects left         no write runs until .continue: in SQLite they would still exist
  * </pre>
  *
@@ -65,6 +66,11 @@ final class Failures {
     private int skippedSinceReport;
     private Bail bail = Bail.AUTO;
     private boolean any;
+    private final boolean hasFiles;
+
+    Failures(boolean hasFiles) {
+        this.hasFiles = hasFiles;
+    }
 
     Bail bail() {
         return bail;
@@ -93,11 +99,18 @@ final class Failures {
             inTransaction = new Failure(typed.line(), message);
         }
         // writefile() is a function of sqlite3's shell.
+        String sql = typed.parsed().text().sql();
         boolean lacksFile =
-                DotCommands.usesFiles(typed.parsed().text().sql()) || message.equals("no such function: writefile");
+                !hasFiles && sql.startsWith(".") && DotCommand.of(sql).usesFiles()
+                        || message.equals("no such function: writefile");
         if (missingWrite == null && (lacksFile || SqlErrors.isOfLightraft(code) && isWrite(typed))) {
             missing("the write in line " + typed.line() + ", which failed", typed.line());
         }
+    }
+
+    void notSaved(String file) {
+        any = true;
+        missing(file + ", which could not be written", 0);
     }
 
     private void missing(String what, int line) {

@@ -1,4 +1,4 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,5 @@
-package io.lightraft.server.tcp;
+package io.lightraft.server.shell;
 
-import io.lightraft.server.tcp.table.TableWriter;
-import io.lightraft.sql.Session;
-import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
@@ -27,17 +24,13 @@ final class ParameterCommands {
 
     private record Value(@Nullable Object value, String quoted) {}
 
-    private final SqlEngine engine;
-    private final Session session;
-    private final ShellSettings settings;
+    private final ShellBackend backend;
     private final Writer out;
     private final Map<String, Value> values = new TreeMap<>();
     private boolean used;
 
-    ParameterCommands(SqlEngine engine, Session session, ShellSettings settings, Writer out) {
-        this.engine = engine;
-        this.session = session;
-        this.settings = settings;
+    ParameterCommands(ShellBackend backend, Writer out) {
+        this.backend = backend;
         this.out = out;
     }
 
@@ -55,7 +48,7 @@ final class ParameterCommands {
         return new Statement(statement.sql(), ofStatement, Map.of());
     }
 
-    void run(String argument, TableWriter table) throws IOException {
+    void run(String argument, ResultPrinter table) throws IOException {
         List<String> words = CommandWords.of(argument);
         String command = words.isEmpty() ? "" : words.get(0);
         used |= command.equals("init") || command.equals("set");
@@ -77,17 +70,17 @@ final class ParameterCommands {
     }
 
     /** Sets a parameter to the value of an SQL expression, or to the text itself if that is not a valid expression. */
-    private void set(String name, String text, TableWriter table) throws IOException {
+    private void set(String name, String text, ResultPrinter table) throws IOException {
         Statement expression = query("(" + text + "\n)", List.of());
         List<ParsedStatement> parsed = ParsedStatement.parse(expression);
         boolean reads = parsed.size() == 1 && parsed.get(0).onlyReads();
         FirstRow row = new FirstRow();
         if (reads) {
-            engine.run(session, expression, settings.readOptions(), row);
+            backend.query(expression, row);
         }
         if (row.value == null && (!reads || row.code == SqlErrors.ERROR)) {
             row = new FirstRow();
-            engine.run(session, query("?", List.of(text)), settings.readOptions(), row);
+            backend.query(query("?", List.of(text)), row);
         }
         if (row.value != null) {
             values.put(name, row.value);

@@ -1,4 +1,4 @@
-package io.lightraft.server.tcp.table;
+package io.lightraft.server.format;
 
 /** Colours errors red, for terminals. */
 public final class Ansi {
@@ -10,6 +10,11 @@ public final class Ansi {
 
     /** Formats an error as one red line, with its line break. Escape sequences in the message are made harmless. */
     public static String error(String message) {
-        return RED + "Error: " + CellText.onOneLine(message) + RESET + "\n";
+        return error(message, true);
+    }
+
+    public static String error(String message, boolean coloured) {
+        String line = "Error: " + CellText.onOneLine(message);
+        return coloured ? RED + line + RESET + "\n" : line + "\n";
     }
 }

@@ -1,0 +1,65 @@
+package io.lightraft.server.format;
+
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Formats the fields of CSV and TSV, with the quoting of RFC 4180. Quotes don't keep a spreadsheet from running a formula
+ * or converting a number, so such text also gets a leading apostrophe.
+ *
+ * @param spreadsheet whether to protect text that looks like a number too, and not only formulas
+ * @param exact whether to protect nothing
+ */
+record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean exact) {
+
+    /** Spreadsheets keep 15 significant digits. */
+    private static final long MAX_SPREADSHEET_INTEGER = 999_999_999_999_999L;
+
+    private static final Pattern FORMULA = Pattern.compile("[\\t\\r\\n]|[\\s\\p{Z}\\uFEFF]*+[=+\\-@＝＋－＠]");
+
+    /** What a spreadsheet converts: numbers, amounts, times, dates such as 1-2 and MARCH1, truth values and errors. */
+    private static final Pattern CONVERTED = Pattern.compile("(?i)\\s*+(true|false|#[a-z/0]++[!?]?|(?=\\D*+\\d)"
+            + "(?:[\\d\\s\\p{Z}\\p{Sc}.,:/%()+-]|(?<=\\d)e(?=[\\d+-])|[ap]m|jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?"
+            + "|may|june?|july?|aug(?:ust)?|sep(?:tember|t)?|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?)++)\\s*+");
+
+    /** SQLite stores dates as such text, and a spreadsheet reads them correctly. */
+    private static final Pattern ISO_DATE =
+            Pattern.compile("(19|[2-9]\\d)\\d\\d-\\d\\d-\\d\\d( \\d\\d:\\d\\d(:\\d\\d)?)?");
+
+    String of(@Nullable Object value) {
+        if (value == null) {
+            return nullValue.isEmpty() ? "" : quoted(nullValue);
+        }
+        String text = CellText.of(value);
+        if (!exact && needsProtection(value, text)) {
+            return quoted("'" + text);
+        }
+        // Where spreadsheets expect semicolons, they expect decimal commas too.
+        boolean decimalComma = spreadsheet && value instanceof Double && separator.equals(";");
+        return decimalComma ? text.replace('.', ',') : quoted(text);
+    }
+
+    private boolean needsProtection(Object value, String text) {
+        if (value instanceof Long number) {
+            return spreadsheet && (number > MAX_SPREADSHEET_INTEGER || number < -MAX_SPREADSHEET_INTEGER);
+        }
+        if (value instanceof Double number) {
+            return number == Double.NEGATIVE_INFINITY;
+        }
+        return FORMULA.matcher(text).lookingAt()
+                || spreadsheet
+                        && CONVERTED.matcher(text).matches()
+                        && !ISO_DATE.matcher(text).matches();
+    }
+
+    /** Empty text is quoted, which tells it from NULL. So is text with any of the separators that readers guess. */
+    private String quoted(String text) {
+        boolean quotes = text.isEmpty() || text.startsWith(" ") || text.endsWith(" ") || text.contains(separator);
+        boolean tabs = separator.equals("\t");
+        for (int i = 0; i < text.length() && !quotes; i++) {
+            char c = text.charAt(i);
+            quotes = c == '"' || c < ' ' || !tabs && (c == ',' || c == ';');
+        }
+        return quotes ? '"' + text.replace("\"", "\"\"") + '"' : text;
+    }
+}

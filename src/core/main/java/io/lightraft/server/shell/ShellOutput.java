@@ -1,0 +1,184 @@
+package io.lightraft.server.shell;
+
+import io.lightraft.server.format.Ansi;
+import io.lightraft.server.format.OutputFormat;
+import io.lightraft.server.format.OutputMode;
+import java.io.IOException;
+import java.io.Writer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a shell writes. As a Writer it takes results, which go to the console unless they are redirected to a file.
+ * Errors and notices have a stream of their own, which for nc is the console too. Confined to the session.
+ */
+public final class ShellOutput extends Writer {
+
+    private final Writer console;
+    private final Writer errors;
+    private final boolean coloured;
+    private final OutputFormat format = new OutputFormat();
+    private boolean consoleUsed;
+    private @Nullable Redirect redirect;
+    private Consumer<String> onFileFailure = name -> {};
+    private @Nullable String source = "";
+    private int errorCount;
+
+    private static final class Redirect {
+        Writer file;
+        final String name;
+        final boolean once;
+        boolean marked;
+        boolean used;
+
+        Redirect(Writer file, String name, boolean once) {
+            this.file = file;
+            this.name = name;
+            this.once = once;
+        }
+    }
+
+    private interface FileAction {
+        void apply(Writer file) throws IOException;
+    }
+
+    public ShellOutput(Writer console, Writer errors, boolean coloured) {
+        this.console = console;
+        this.errors = errors;
+        this.coloured = coloured;
+    }
+
+    public OutputFormat format() {
+        return format;
+    }
+
+    /**
+     * Sends results to a file until {@link #close}.
+     *
+     * @param once whether to close the file after the next result
+     * @param marked whether the file begins with a byte order mark
+     */
+    public void redirect(Writer file, String name, boolean once, boolean marked) throws IOException {
+        close();
+        redirect = new Redirect(file, name, once);
+        redirect.marked = marked;
+        if (marked) {
+            withFile(redirect, opened -> opened.write(OutputFormat.BYTE_ORDER_MARK));
+        }
+    }
+
+    /** Sets what to call, with the file's name, when results could not be saved. */
+    void onFileFailure(Consumer<String> action) {
+        onFileFailure = action;
+    }
+
+    /** Whether nothing has been written yet to where results go. */
+    public boolean isEmpty() {
+        return redirect == null ? !consoleUsed : !redirect.used && !redirect.marked;
+    }
+
+    /** Ends a {@code .once}. Commands that print nothing, such as {@code .mode}, don't use it up. */
+    void answered(boolean statement) throws IOException {
+        if (redirect != null && redirect.once && (statement || redirect.used)) {
+            close();
+        }
+    }
+
+    @Override
+    public void write(char[] text, int offset, int length) throws IOException {
+        write(new String(text, offset, length));
+    }
+
+    @Override
+    public void write(int c) throws IOException {
+        write(String.valueOf((char) c));
+    }
+
+    @Override
+    public void write(String text, int offset, int length) throws IOException {
+        if (redirect == null) {
+            consoleUsed |= length > 0;
+            console.write(text, offset, length);
+        } else {
+            redirect.used |= length > 0;
+            withFile(redirect, file -> file.write(text, offset, length));
+        }
+    }
+
+    @Override
+    public void flush() throws IOException {
+        if (redirect != null) {
+            withFile(redirect, Writer::flush);
+        }
+        console.flush();
+    }
+
+    /** Closes the file, if any. Results go to the console again. */
+    @Override
+    public void close() throws IOException {
+        if (redirect != null) {
+            withFile(redirect, Writer::close);
+            redirect = null;
+        }
+    }
+
+    /** A file that fails, as on a full disk, is reported once and discards the rest. The session can continue. */
+    private void withFile(Redirect target, FileAction action) throws IOException {
+        try {
+            action.apply(target.file);
+        } catch (IOException e) {
+            Writer failed = target.file;
+            target.file = Writer.nullWriter();
+            try {
+                failed.close();
+            } catch (IOException again) {
+                e.addSuppressed(again);
+            }
+            error("cannot write " + target.name + ": " + e.getMessage() + ". The file is incomplete.");
+            onFileFailure.accept(target.name);
+        }
+    }
+
+    /** Confirms a statement that has no rows. Formats for programs get nothing but rows. */
+    public void confirm(String text) throws IOException {
+        if (format.mode() == OutputMode.TABLE) {
+            consoleUsed = true;
+            console.write(text);
+        }
+    }
+
+    /** Writes text that is no result, such as the time that a statement took. */
+    public void notice(String text) throws IOException {
+        if (errors == console) {
+            console.write(text);
+        } else if (!text.isEmpty()) {
+            console.flush(); // keeps the order on a terminal
+            errors.write(text);
+            errors.flush();
+        }
+    }
+
+    public void error(String message) throws IOException {
+        errorCount++;
+        notice(Ansi.error(message, coloured));
+    }
+
+    void error(String message, int line) throws IOException {
+        error(source == null ? message : message + " (line " + line + (source.isEmpty() ? "" : " of " + source) + ")");
+    }
+
+    public int errorCount() {
+        return errorCount;
+    }
+
+    /**
+     * Sets where the input comes from, and returns the previous value.
+     *
+     * @param name the file that errors name; empty for the main input, and null for errors without a line number
+     */
+    public @Nullable String source(@Nullable String name) {
+        String previous = source;
+        source = name;
+        return previous;
+    }
+}
