@@ -63,8 +63,12 @@ paths:
         - $ref: "#/components/parameters/qualify_columns"
         - $ref: "#/components/parameters/blob_array"
         - $ref: "#/components/parameters/pretty"
+        - $ref: "#/components/parameters/excel"
+        - $ref: "#/components/parameters/exact"
+        - $ref: "#/components/parameters/noheaders"
+        - $ref: "#/components/parameters/separator"
       responses:
-        "200": { $ref: "#/components/responses/Results" }
+        "200": { $ref: "#/components/responses/ResultsOrCsv" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "503": { $ref: "#/components/responses/NotDone" }
     post:
@@ -81,10 +85,14 @@ paths:
         - $ref: "#/components/parameters/qualify_columns"
         - $ref: "#/components/parameters/blob_array"
         - $ref: "#/components/parameters/pretty"
+        - $ref: "#/components/parameters/excel"
+        - $ref: "#/components/parameters/exact"
+        - $ref: "#/components/parameters/noheaders"
+        - $ref: "#/components/parameters/separator"
       requestBody:
         $ref: "#/components/requestBodies/Statements"
       responses:
-        "200": { $ref: "#/components/responses/Results" }
+        "200": { $ref: "#/components/responses/ResultsOrCsv" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "413": { $ref: "#/components/responses/TooLong" }
         "503": { $ref: "#/components/responses/NotDone" }
@@ -899,6 +907,29 @@ components:
       schema: { type: boolean }
       allowEmptyValue: true
       description: Indented.
+    excel:
+      name: excel
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: CSV for a spreadsheet, with a byte order mark. Text that looks like a number gets an apostrophe.
+    exact:
+      name: exact
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: CSV without an apostrophe before text that looks like a formula.
+    noheaders:
+      name: noheaders
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: CSV without the column names.
+    separator:
+      name: separator
+      in: query
+      schema: { type: string, enum: [",", ";", "|", "\t"] }
+      description: Between the columns of CSV.
     idempotencyKey:
       name: Idempotency-Key
       in: header
@@ -991,6 +1022,13 @@ components:
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Results" }
+    ResultsOrCsv:
+      description: One result per statement, which has the statement's error if it failed. CSV has the rows of one query.
+      content:
+        application/json:
+          schema: { $ref: "#/components/schemas/Results" }
+        text/csv:
+          schema: { type: string }
     Loaded:
       description: >-
         The database was loaded. For a script, this is the result of its last statement. If the script has queries

@@ -115,8 +115,8 @@ const ROLES = ['metrics', 'read', 'write', 'admin']
 export const may = role => ROLES.indexOf(session?.role ?? 'admin') >= ROLES.indexOf(role)
 
 /** Paths are relative, as a proxy may have put the node below one of its own. */
-export async function send(path, { method = 'GET', body, signal, within, authorization, keepalive } = {}) {
-  const headers = { 'X-Requested-With': 'XMLHttpRequest' }
+export async function send(path, { method = 'GET', body, signal, within, authorization, keepalive, accept = '*/*' } = {}) {
+  const headers = { 'X-Requested-With': 'XMLHttpRequest', Accept: accept }
   const known = authorization ?? (session?.token && `Bearer ${session.token}`)
   if (known) {
     headers.Authorization = known
@@ -126,7 +126,7 @@ export async function send(path, { method = 'GET', body, signal, within, authori
   const response = await fetch(`../${path}`, { method, headers, body: text, signal: limit, cache: 'no-store', keepalive }).catch(lost)
   if (response.status === 401 && !authorization) {
     await logIn()
-    return send(path, { method, body, signal, within })
+    return send(path, { method, body, signal, within, accept })
   } else if (!response.ok) {
     throw new Refusal(response.status, words(await response.text(), response.status))
   }

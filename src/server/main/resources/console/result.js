@@ -11,9 +11,10 @@ import { tokens } from './text.js'
  *
  * @param millis that it took; null for one with others behind it
  * @param label what to call it among others
+ * @param tools further buttons for a table
  * @param more gives the rows behind so many; nothing when there was an error. False where they can't be had
  */
-export function result(answer, sql, { millis, more, label }) {
+export function result(answer, sql, { millis, more, label, tools }) {
   const name = label && h('code.muted', null, label)
   const took = millis == null ? '' : `, ${duration(millis)}`
   if (!answer.columns.length) {
@@ -22,12 +23,12 @@ export function result(answer, sql, { millis, more, label }) {
     return h('div.card.done', null, name, h('span', null, what + took))
   }
   return /^EXPLAIN QUERY PLAN /i.test(tokens(sql).slice(0, 4).map(token => token.text).join(' ')) ? h('div.card', null, name, tree(planned(answer)))
-    : table(answer, took, more, name)
+    : table(answer, took, more, name, tools)
 }
 
 const planned = ({ rows }) => rows.map(([id, parent, , detail]) => ({ id: id.value, parent: Number(parent.value), detail: detail.value }))
 
-function table(answer, took, next, name) {
+function table(answer, took, next, name, tools) {
   const { table: rows, append } = grid(answer.columns, answer.rows)
   const summary = h('span', { role: 'status' })
   const content = h('div.scroll', { tabindex: 0 }, rows)
@@ -67,7 +68,7 @@ function table(answer, took, next, name) {
     }
   }, 'Plot')
   return h('div.card.answer', null, name,
-    h('div.title', null, summary, h('div.tools', null, plotted, h('span.muted', null, 'Copy as'), copies)), content, more)
+    h('div.title', null, summary, h('div.tools', null, tools, plotted, h('span.muted', null, 'Copy as'), copies)), content, more)
 }
 
 // --- Copies

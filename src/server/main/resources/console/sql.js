@@ -1,5 +1,6 @@
 // An editor, and what its statements answer.
 import { NoAnswer, confirm, h, may, read } from './console.js'
+import { downloadButton } from './download.js'
 import { find } from './error.js'
 import { plan } from './plan.js'
 import { result } from './result.js'
@@ -226,6 +227,7 @@ export default async function sql(root) {
   const shown = (answers, all, millis) => answers.map((answer, i) => result(answer, all[i].text, {
     millis: i === answers.length - 1 ? millis : null,
     more: isRead(all[i].text) && (skip => more(all[i], skip)),
+    tools: isRead(all[i].text) && !inTransaction() && downloadButton(all[i]),
     label: all.length > 1 && all[i].text.slice(0, 200).replace(/\s+/g, ' ')
   }))
 

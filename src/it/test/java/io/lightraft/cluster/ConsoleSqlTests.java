@@ -135,6 +135,22 @@ class ConsoleSqlTests extends ConsoleCluster {
     }
 
     @Test
+    void downloadsAllRowsForASpreadsheet() {
+        browser.write("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 1500)"
+                + " SELECT i, '=ü' AS formula, '007' AS code, :big AS big FROM n");
+        browser.see(".values input").sendKeys("9007199254740993");
+        browser.press("Run");
+        browser.see(".results", "and more");
+        browser.evaluate("void (URL.createObjectURL = blob => (blob.text().then(text => { window.saved = text }), ''),"
+                + " HTMLAnchorElement.prototype.click = function () { delete HTMLAnchorElement.prototype.click })");
+        browser.press("Download");
+        await().untilAsserted(() -> assertThat(browser.evaluate("(window.saved ?? '').replaceAll('\\r\\n', '\\n')"))
+                .asString()
+                .startsWith("i,formula,code,big\n1,'=ü,'007,'9007199254740993\n")
+                .hasLineCount(1501));
+    }
+
+    @Test
     void quotesCsvCellsThatASpreadsheetMaySplit() {
         run("SELECT 'a' || char(9) || '=1+1' AS tab, 'a;=1+1' AS semicolon", "1 row");
         browser.evaluate("navigator.clipboard.writeText = async text => { window.copied = text }");
@@ -281,7 +297,7 @@ class ConsoleSqlTests extends ConsoleCluster {
                 List.of("VALUES('2026-01-01', 1)", "VALUES('a', 1), ('b', 2)", "VALUES(1, 'a'), (2, 'b')")) {
             run(other, " row");
             browser.see(".answer table");
-            assertThat(browser.texts(".tools button")).as(other).containsExactly("CSV", "JSON", "Markdown");
+            assertThat(browser.texts(".tools button")).as(other).containsExactly("Download", "CSV", "JSON", "Markdown");
         }
     }
 

@@ -42,6 +42,7 @@ public final class ConsolePages {
             "error.js",
             "grid.js",
             "import.js",
+            "download.js",
             "plan.js",
             "plot.js",
             "result.js",

@@ -81,7 +81,13 @@ final class SqlEndpoints {
             List<Statement> statements = request.getMethod().equals("POST")
                     ? body.statements(request, memory, false)
                     : sql == null ? List.of() : List.of(Statement.of(sql));
-            read(new ParsedRequest(statements), request, query, response);
+            response.addHeader("Vary", "Accept");
+            ParsedRequest parsed = new ParsedRequest(statements);
+            if (CsvReply.isWanted(request)) {
+                CsvReply.send(query, response, reading(parsed, request, query));
+            } else {
+                read(parsed, request, query, response);
+            }
         }
     }
 
@@ -103,14 +109,14 @@ final class SqlEndpoints {
     private void read(
             ParsedRequest statements, HttpServletRequest request, QueryString query, HttpServletResponse response)
             throws IOException {
+        Replies.results(response, query.format(), query.has("transaction"), reading(statements, request, query));
+    }
+
+    private Replies.Work reading(ParsedRequest statements, HttpServletRequest request, QueryString query) {
         ReadOptions options = new ReadOptions(level(query), freshness(query), query.timeout(), query.hasTimeout());
-        Replies.results(
-                response,
-                query.format(),
-                query.has("transaction"),
-                results -> inNewSession(statements, request, query, options, results, (session, sink) -> {
-                    engine.query(session, statements, options, sink);
-                }));
+        return results -> inNewSession(statements, request, query, options, results, (session, sink) -> {
+            engine.query(session, statements, options, sink);
+        });
     }
 
     private void write(

@@ -1,0 +1,126 @@
+package io.lightraft.server.http;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.server.format.OutputFormat;
+import io.lightraft.server.format.OutputMode;
+import io.lightraft.server.format.RowWriter;
+import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.SqlErrors;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.InvalidMediaTypeException;
+import org.springframework.http.MediaType;
+
+/**
+ * Answers a query with CSV. CSV has no place for an error. So a failure becomes a status while nothing has been sent, and
+ * later cuts the connection, so that no client takes a part of the rows for all of them.
+ */
+final class CsvReply implements ResultSink {
+
+    private static final MediaType CSV = new MediaType("text", "csv");
+
+    private final OutputFormat format = new OutputFormat();
+    private final Writer out;
+    private @Nullable RowWriter rows;
+    private @Nullable HttpError failure;
+
+    private CsvReply(QueryString query, HttpServletResponse response) throws IOException {
+        format.mode(query.has("excel") ? OutputMode.EXCEL : OutputMode.CSV, query.has("exact"));
+        format.headers(!query.has("noheaders"));
+        format.lineEnd("\r\n");
+        String separator = query.get("separator");
+        if (separator != null) {
+            if (!separator.matches("[,;|\\t]")) {
+                throw HttpError.badRequest("separator must be a comma, a semicolon, | or a tab");
+            }
+            format.separator(separator);
+        }
+        out = new BufferedWriter(new OutputStreamWriter(response.getOutputStream(), StandardCharsets.UTF_8));
+    }
+
+    /** Whether the client names CSV in its Accept header, and prefers it to JSON. */
+    static boolean isWanted(HttpServletRequest request) {
+        String accept = request.getHeader("Accept");
+        if (accept == null || !accept.toLowerCase(Locale.ROOT).contains("text/csv")) {
+            return false;
+        }
+        try {
+            List<MediaType> types = MediaType.parseMediaTypes(accept);
+            return quality(types, CSV) > quality(types, MediaType.APPLICATION_JSON);
+        } catch (InvalidMediaTypeException e) {
+            return false;
+        }
+    }
+
+    private static double quality(List<MediaType> accepted, MediaType type) {
+        return accepted.stream()
+                .filter(type::equalsTypeAndSubtype)
+                .mapToDouble(MediaType::getQualityValue)
+                .max()
+                .orElse(0);
+    }
+
+    static void send(QueryString query, HttpServletResponse response, Replies.Work work) throws IOException {
+        CsvReply reply = new CsvReply(query, response);
+        response.setContentType("text/csv; charset=utf-8");
+        try {
+            work.run(reply);
+            if (reply.failure != null) {
+                throw reply.failure;
+            }
+        } catch (HttpError | ReplicaException e) {
+            if (response.isCommitted()) {
+                throw new IOException("the query failed after rows were sent: " + e.getMessage(), e);
+            }
+            throw e;
+        }
+        reply.out.close();
+    }
+
+    @Override
+    public void columns(List<Column> columns) throws IOException {
+        if (columns.isEmpty() || failure != null) {
+            return;
+        }
+        if (rows != null) {
+            failure = HttpError.badRequest("CSV holds one result. Send one query at a time.");
+            return;
+        }
+        if (format.needsByteOrderMark()) {
+            out.write(OutputFormat.BYTE_ORDER_MARK);
+        }
+        rows = format.open(out, columns.stream().map(Column::name).toList());
+    }
+
+    @Override
+    public void row(@Nullable Object[] values) throws IOException {
+        if (rows != null && failure == null) {
+            rows.row(values);
+        }
+    }
+
+    @Override
+    public void endOfRows() throws IOException {
+        if (rows != null && failure == null) {
+            rows.end();
+        }
+    }
+
+    @Override
+    public void failed(int code, String message) {
+        if (failure == null) {
+            failure = code == SqlErrors.NOT_DONE
+                    ? new HttpError(HttpServletResponse.SC_SERVICE_UNAVAILABLE, message)
+                    : HttpError.badRequest(message);
+        }
+    }
+}
