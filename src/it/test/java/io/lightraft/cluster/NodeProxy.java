@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -91,8 +92,16 @@ final class NodeProxy implements Closeable {
     @Override
     public void close() throws IOException {
         server.close();
+        disconnectClients();
+    }
+
+    void disconnectClients() {
         for (Socket client : clients) {
-            client.close();
+            try {
+                client.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 }

@@ -25,10 +25,12 @@ public final class OneNode implements AutoCloseable {
     }
 
     /**
+     * Starts a node with more configuration.
+     *
      * @param cluster extra lines for the {@code [cluster]} block
      * @param blocks extra blocks
      */
-    OneNode(Path directory, String cluster, String blocks) throws IOException {
+    public OneNode(Path directory, String cluster, String blocks) throws IOException {
         List<Integer> ports = Ports.free(3);
         Path toml = directory.resolve("lightraft.toml");
         Files.writeString(toml, """

@@ -10,6 +10,7 @@ import io.lightraft.cli.offline.SkipCommand;
 import io.lightraft.cli.remote.BackupCommand;
 import io.lightraft.cli.remote.ImportCommand;
 import io.lightraft.cli.remote.LoadCommand;
+import io.lightraft.cli.shell.SqlCommand;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -37,6 +38,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 """,
         usageHelpWidth = 120,
         subcommands = {
+            SqlCommand.class,
             BackupCommand.class,
             LoadCommand.class,
             ImportCommand.class,

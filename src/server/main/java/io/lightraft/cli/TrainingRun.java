@@ -4,6 +4,7 @@ import io.lightraft.app.Launcher;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.Subcommand;
+import io.lightraft.cli.shell.SqlCommand;
 import io.lightraft.common.HttpClients;
 import io.lightraft.node.api.Deadline;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 import org.springframework.util.FileSystemUtils;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 
@@ -79,6 +81,10 @@ public final class TrainingRun extends Subcommand {
                 send(http, url + "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
                 send(http, url + "/actuator/health", "");
             }
+            // The shell starts from the same archive.
+            PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+            CommandLine.populateCommand(new SqlCommand(), urls[0], "SELECT 1", ".mode csv", "SELECT 1.5")
+                    .execute(nowhere, errors, name -> null);
             Deadline end = Deadline.in(Duration.ofSeconds(Math.max(0, Long.parseLong(seconds))));
             IntStream.range(0, CLIENTS)
                     .mapToObj(client -> CompletableFuture.runAsync(

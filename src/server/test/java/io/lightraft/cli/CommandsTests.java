@@ -18,7 +18,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 class CommandsTests {
 
     @ParameterizedTest
-    @ValueSource(strings = {"backup", "load", "import", "backups", "restore", "recover", "skip", "train"})
+    @ValueSource(strings = {"sql", "backup", "load", "import", "backups", "restore", "recover", "skip", "train"})
     void everyCommandHasHelpAndIsListed(String command, CapturedOutput output) throws Exception {
         Lightraft.main(new String[] {command, "--unknown", "--help"});
 

@@ -11,7 +11,7 @@ import java.util.List;
  * {@code session:ROWID,CHANGES,FOREIGN_KEYS_BY_DEFAULT,SETTING,…}. It needs no secret, since a client can reach the same
  * state with SQL. A node that can't read it treats it as expired, and so never runs a statement with other settings.
  */
-final class PortableBaton {
+public final class PortableBaton {
 
     private static final String PREFIX = "session:";
     private static final int FIRST_SETTING = 3;
@@ -22,7 +22,7 @@ final class PortableBaton {
         return baton.startsWith(PREFIX);
     }
 
-    static String of(Session.State state) {
+    public static String of(Session.State state) {
         List<String> parts = new ArrayList<>();
         parts.add(Long.toString(state.lastInsertRowid()));
         parts.add(Long.toString(state.changes()));

@@ -29,6 +29,10 @@ record RequestOptions(ReadOptions reading, boolean driver) {
     static RequestOptions of(HttpServletRequest request) {
         String timeout = parameter(request, "timeout");
         String level = parameter(request, "level");
+        String age = parameter(request, "freshness");
+        if (age != null && DurationText.parseOrSeconds(age) == null) {
+            throw new HranaException("freshness must be a duration such as 2500ms or 2s.", "ARGS_INVALID");
+        }
         boolean driver = "jdbc".equals(request.getHeader(CLIENT_HEADER));
         try {
             Duration given = timeout == null ? null : DurationText.parseOrSeconds(timeout);
@@ -37,9 +41,10 @@ record RequestOptions(ReadOptions reading, boolean driver) {
             }
             ReadLevel fresh =
                     level == null ? ReadLevel.LINEARIZABLE : ReadLevel.valueOf(level.toUpperCase(Locale.ROOT));
+            Duration freshness = age == null ? null : DurationText.parseOrSeconds(age);
             ReadOptions reading = given == null
-                    ? new ReadOptions(fresh, null, ReadOptions.DEFAULT.timeout(), false)
-                    : new ReadOptions(fresh, null, given, true);
+                    ? new ReadOptions(fresh, freshness, ReadOptions.DEFAULT.timeout(), false)
+                    : new ReadOptions(fresh, freshness, given, true);
             return new RequestOptions(reading, driver);
         } catch (IllegalArgumentException e) {
             throw new HranaException(

@@ -94,12 +94,17 @@ public final class ImportCommand extends FileCommand {
     @Option(names = "--ignore-unknown", arity = "0", description = "Leave out columns that the table lacks.")
     private boolean ignoreUnknown;
 
-    @Override
-    void run(Node node, Path file) throws IOException {
+    /** Returns the options as parameters of {@code /db/import}. */
+    public Map<String, String> parameters() {
         if (ignoreUnknown) {
             parameters.put("ignore-unknown", "");
         }
-        JsonNode result = send(node, file, parameters, errors);
+        return parameters;
+    }
+
+    @Override
+    void run(Node node, Path file) throws IOException {
+        JsonNode result = send(node, file, parameters(), errors);
         for (JsonNode table : result.path("tables")) {
             long rows = table.path("rows").asLong();
             boolean created = table.path("created").asBoolean();

@@ -1,0 +1,163 @@
+package io.lightraft.cli.shell;
+
+import io.lightraft.backup.dump.BackupFile;
+import io.lightraft.cli.remote.ImportCommand;
+import io.lightraft.cli.remote.RemoteCommand;
+import io.lightraft.cli.remote.RemoteCommand.Node;
+import io.lightraft.server.format.OutputMode;
+import io.lightraft.server.shell.ShellOutput;
+import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.command.Statement;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
+import java.io.PrintStream;
+import java.io.Writer;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+
+/** Runs the dot commands that move data between the cluster and the client's files. Failures are thrown. */
+record FileCommands(ClusterConnection connection, RemoteBackend backend, ShellOutput out, PrintStream progress) {
+
+    private static final String IMPORT_USAGE = "Usage: .import [--csv] [--skip N] FILE TABLE";
+
+    static Path path(String name) throws IOException {
+        if (name.startsWith("|")) {
+            throw new IOException("pipes are not supported. Use a file, or pipe the output of lightraft sql.");
+        }
+        return name.startsWith("~/") ? home().resolve(name.substring(2)) : Path.of(name);
+    }
+
+    static Path home() {
+        return Path.of(Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home")));
+    }
+
+    /** Runs {@code .output} and {@code .once}. */
+    void redirect(List<String> words, boolean once) throws IOException {
+        List<String> names =
+                words.stream().filter(word -> !word.matches("--?bom")).toList();
+        if (names.size() > 1 || once && names.isEmpty() || names.stream().anyMatch(name -> name.startsWith("-"))) {
+            throw new IOException(
+                    "expected one file. Usage: " + (once ? ".once [--bom] FILE" : ".output [--bom] [FILE]"));
+        }
+        out.close(); // the new file may be the same one
+        String name = names.isEmpty() ? "stdout" : names.get(0);
+        if (name.equals("stdout")) {
+            return;
+        }
+        Writer file = name.equals("off")
+                ? Writer.nullWriter()
+                : new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(path(name)), StandardCharsets.UTF_8));
+        out.redirect(file, name, once, names.size() < words.size());
+    }
+
+    void backup(List<String> words) throws IOException {
+        List<String> names = words.size() == 2 && words.get(0).equals("main") ? words.subList(1, 2) : words;
+        if (names.size() != 1 || names.get(0).startsWith("-")) {
+            throw new IOException("expected one file. Usage: .backup FILE");
+        }
+        Path file = path(names.get(0));
+        try (Response response = node().send("/db/backup", null)) {
+            BackupFile.write(RemoteCommand.body(response), file);
+        }
+    }
+
+    void dump(List<String> patterns) throws IOException {
+        if (patterns.stream().anyMatch(pattern -> pattern.startsWith("--"))) {
+            throw new IOException("options are not supported. Usage: .dump [PATTERN...]");
+        }
+        String tables = patterns.isEmpty()
+                ? ""
+                : "&tables=" + URLEncoder.encode(String.join(",", tablesLike(patterns)), StandardCharsets.UTF_8);
+        try (Response response = node().send("/db/backup?fmt=sql" + tables, null)) {
+            new InputStreamReader(RemoteCommand.body(response), StandardCharsets.UTF_8).transferTo(out);
+        }
+    }
+
+    private Set<String> tablesLike(List<String> patterns) throws IOException {
+        Set<String> tables = new TreeSet<>();
+        List<String> errors = new ArrayList<>();
+        for (String pattern : patterns) {
+            List<String> found = new ArrayList<>();
+            String sql = "SELECT name FROM sqlite_schema WHERE type IN ('table', 'view') AND name LIKE ?";
+            backend.query(new Statement(sql, List.of(pattern), Map.of()), new ResultSink() {
+                @Override
+                public void row(@Nullable Object[] values) {
+                    found.add(String.valueOf(values[0]));
+                }
+
+                @Override
+                public void failed(int code, String message) {
+                    errors.add(message);
+                }
+            });
+            if (found.isEmpty() || !errors.isEmpty()) {
+                throw new IOException(errors.isEmpty() ? "no such table: " + pattern : errors.get(0));
+            }
+            tables.addAll(found);
+        }
+        if (tables.stream().anyMatch(table -> table.contains(","))) {
+            throw new IOException("a table with a comma in its name can't be selected. Use .dump without a pattern.");
+        }
+        return tables;
+    }
+
+    /** Takes the options of {@code lightraft import}, and those of sqlite3. */
+    void importFile(List<String> words) throws IOException {
+        ImportCommand options = new ImportCommand();
+        List<String> operands;
+        try {
+            operands = new CommandLine(options)
+                    .setExpandAtFiles(false)
+                    .setOverwrittenOptionsAllowed(true)
+                    .parseArgs(words.stream()
+                            .filter(word -> !word.equals("-v"))
+                            .map(word -> word.replaceFirst("^--?csv$", "--format=csv")
+                                    .replaceFirst("^-skip$", "--skip"))
+                            .toArray(String[]::new))
+                    .matchedPositionalValue(0, List.of());
+        } catch (CommandLine.ParameterException e) {
+            throw new IOException(e.getMessage() + ". " + IMPORT_USAGE, e);
+        }
+        if (operands.size() != 2) {
+            throw new IOException("expected a file and a table. " + IMPORT_USAGE);
+        }
+        Map<String, String> parameters = new HashMap<>(options.parameters());
+        parameters.put("table", operands.get(1));
+        parameters.putIfAbsent("header", "match");
+        // As in sqlite3, the mode and .separator describe the file too. With the default of either, it is detected.
+        if (!parameters.containsKey("format")
+                && (out.format().hasOwnSeparator() || out.format().mode() == OutputMode.TSV)) {
+            parameters.putIfAbsent("delimiter", out.format().separator());
+        }
+        out.flush();
+        JsonNode reply = ImportCommand.send(node(), path(operands.get(0)), parameters, progress);
+        for (JsonNode note : reply.path("notes")) {
+            out.notice("note: " + note.asString() + "\n");
+        }
+        for (JsonNode table : reply.path("tables")) {
+            long rows = table.path("rows").asLong();
+            out.confirm(rows + (rows == 1 ? " row" : " rows") + " imported into "
+                    + table.path("name").asString() + "\n");
+        }
+    }
+
+    private Node node() throws IOException {
+        backend.leaveUnreachableNode();
+        return connection.node();
+    }
+}
