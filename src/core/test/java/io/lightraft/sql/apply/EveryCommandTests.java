@@ -6,13 +6,17 @@ import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -20,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +56,7 @@ class EveryCommandTests {
                 new AppliedCommand(
                         new Command.HashContent(),
                         new StatementResult.Rows(List.of(new Column("index", null)), List.of(List.of(8L)), 0, 1)),
+                new AppliedCommand(importRow(), new StatementResult.Changed(1, 2)),
                 new AppliedCommand(load(), StatementResult.NOTHING));
     }
 
@@ -64,11 +70,31 @@ class EveryCommandTests {
         return Log.load(file);
     }
 
+    private Command.Import importRow() throws Exception {
+        Path file = directory.resolve("rows.sqlite");
+        try (Connection rows = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+            rows.createStatement()
+                    .executeUpdate("PRAGMA page_size = " + ImportStep.PAGE_BYTES + "; CREATE TABLE r AS SELECT 8 a");
+        }
+        byte[] pages = Files.readAllBytes(file);
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (DeflaterOutputStream out = new DeflaterOutputStream(packed)) {
+            out.write(pages, ImportStep.PAGE_BYTES, pages.length - ImportStep.PAGE_BYTES);
+            out.write(pages, 0, ImportStep.PAGE_BYTES);
+        }
+        ImportStep insert = new ImportStep(
+                ImportStep.Kind.STATEMENT, "INSERT INTO t SELECT a FROM " + ImportStep.SCHEMA + ".r", 0, 0);
+        return new Command.Import(
+                Settings.NONE, pages.length, List.of(insert), () -> new ByteArrayInputStream(packed.toByteArray()));
+    }
+
     private static byte[] encode(Command command) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.write(CommandCodec.encode(command));
         if (command instanceof Command.Load load) {
             load.packedFile().get().transferTo(bytes);
+        } else if (command instanceof Command.Import rows) {
+            rows.packedRows().get().transferTo(bytes);
         }
         return bytes.toByteArray();
     }
@@ -87,7 +113,7 @@ class EveryCommandTests {
                 assertThat(CommandCodec.decode(ByteBuffer.wrap(bytes)))
                         .hasSameClassAs(each.command())
                         .usingRecursiveComparison()
-                        .ignoringFields("packedFile", "statements") // these are streams
+                        .ignoringFields("packedFile", "packedRows", "statements") // these are streams
                         .isEqualTo(each.command());
                 assertThat(machine.apply(List.of(log.entry(bytes))))
                         .as("%s", each.command().getClass())
