@@ -283,6 +283,7 @@ class ArchitectureTests {
                     ROOT + "jdbc.hrana",
                     ROOT + "jdbc.value",
                     ROOT + "jdbc.base",
+                    ROOT + "jdbc.changes",
                     ROOT + "jdbc.metadata",
                     ROOT + "jdbc.resend",
                     ROOT + "jdbc.text",

@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.base.PlainConnection;
 import io.lightraft.jdbc.base.Unsupported;
+import io.lightraft.jdbc.changes.Changes;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
@@ -337,6 +338,17 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         if (session.isClosed()) {
             throw new SQLClientInfoException(Map.of(name, ClientInfoStatus.REASON_UNKNOWN));
         }
+    }
+
+    /** Also gives the cluster's {@link Changes}. */
+    @Override
+    public <T> T unwrap(Class<T> type) throws SQLException {
+        return type == Changes.class ? type.cast(new Changes(() -> open(url), moments)) : super.unwrap(type);
+    }
+
+    @Override
+    public boolean isWrapperFor(Class<?> type) {
+        return type == Changes.class || super.isWrapperFor(type);
     }
 
     /** Describes the connection without its credentials. */

@@ -2,10 +2,12 @@ package io.lightraft.jdbc.hrana;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads JSON piece by piece as it arrives, so that a row can be used before the next one is there. */
-final class JsonReader {
+public final class JsonReader {
 
     private static final int MAX_DEPTH = 64;
 
@@ -31,6 +33,11 @@ final class JsonReader {
 
     JsonReader(InputStream in) {
         this.in = in;
+    }
+
+    /** Returns the value of a whole text, as {@link #value} does. */
+    public static @Nullable Object parse(byte[] json) throws IOException {
+        return new JsonReader(new ByteArrayInputStream(json)).value();
     }
 
     /** Whether another value follows before the end of the input. */
@@ -225,12 +232,14 @@ final class JsonReader {
             default:
         }
         try {
-            return integer && literal.length() <= MAX_INTEGER_CHARS
-                    ? (Object) Long.valueOf(literal)
-                    : Double.valueOf(literal);
+            return integer && fitsLong(literal) ? (Object) Long.valueOf(literal) : Double.valueOf(literal);
         } catch (NumberFormatException e) {
             throw wrong("a value");
         }
+    }
+
+    private static boolean fitsLong(String integer) {
+        return integer.length() <= MAX_INTEGER_CHARS || new BigInteger(integer).bitLength() < Long.SIZE;
     }
 
     private static boolean isOfLiteral(int next) {

@@ -20,9 +20,28 @@ public final class Pragmas {
             "writable_schema",
             "query_only");
 
-    private static final Set<String> OTHERS = Set.of("user_version", "application_id", "defer_foreign_keys");
+    private static final Set<String> OTHERS =
+            Set.of("user_version", "application_id", "defer_foreign_keys", "watch", "unwatch", "consumed");
+
+    private static final String CONSUMED = "PRAGMA consumed=";
 
     private Pragmas() {}
+
+    /** The PRAGMAs of the change feed are no settings: they read or write as other statements do. */
+    static SqlKind kind(String pragma) {
+        return switch (assigned(pragma)) {
+            case "changes" -> SqlKind.READ;
+            case "consumed" -> SqlKind.WRITE;
+            case "watch", "unwatch" -> SqlKind.NO_TRANSACTION;
+            default -> SqlKind.PRAGMA;
+        };
+    }
+
+    /** Cuts the positions off {@code PRAGMA consumed}, which has no parameters. Returns other statements as they are. */
+    public static String withoutPositions(String sql) {
+        int end = sql.startsWith(CONSUMED) ? sql.indexOf(' ', CONSUMED.length()) : -1;
+        return end < 0 ? sql : sql.substring(0, end);
+    }
 
     /** Whether a PRAGMA sets something. An argument alone doesn't tell: {@code table_info(t)} has one too. */
     static boolean sets(String pragma) {

@@ -21,6 +21,7 @@ public enum SqlKind {
         SqlKind kind = switch (first) {
             case "WITH" -> ofWord(verbAfterWith(sql));
             case "ROLLBACK" -> hasWord(sql, "TO") ? SAVEPOINT : CONTROL;
+            case "PRAGMA" -> Pragmas.kind(sql);
             default -> ofWord(first);
         };
         return kind == READ && LockingClause.isIn(sql) ? LOCKING_READ : kind;
@@ -61,7 +62,6 @@ public enum SqlKind {
             case "SELECT", "VALUES", "EXPLAIN" -> READ;
             case "BEGIN", "COMMIT", "END" -> CONTROL;
             case "SAVEPOINT", "RELEASE" -> SAVEPOINT;
-            case "PRAGMA" -> PRAGMA;
             case "VACUUM", "ATTACH", "DETACH" -> NO_TRANSACTION;
             default -> WRITE;
         };

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.transaction;
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.text.LockingClause;
+import io.lightraft.jdbc.text.Pragmas;
 import io.lightraft.jdbc.text.SqlKind;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ public final class BeginModes {
      * @param concurrent true for {@code begin=concurrent}, false for {@code begin=auto}
      */
     public Choice choose(String firstSql, boolean concurrent) {
-        int key = firstSql.hashCode();
+        int key = Pragmas.withoutPositions(firstSql).hashCode();
         TransactionKind kind = kind(key);
         boolean probe = kind.isContended();
         if (isRetry(key) || probe && !kind.claimProbe()) {

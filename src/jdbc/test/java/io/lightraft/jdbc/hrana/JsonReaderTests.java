@@ -47,6 +47,12 @@ class JsonReaderTests {
     }
 
     @Test
+    void readsEveryLongExactly() throws IOException {
+        assertThat(read("[9223372036854775807,-9223372036854775808,9223372036854775808]".getBytes(UTF_8), 3))
+                .isEqualTo(List.of(Long.MAX_VALUE, Long.MIN_VALUE, 0x1p63));
+    }
+
+    @Test
     void reportsAStringThatIsCutOff() {
         assertThatThrownBy(() -> read("\"abc".getBytes(UTF_8), 2)).isInstanceOf(EOFException.class);
     }

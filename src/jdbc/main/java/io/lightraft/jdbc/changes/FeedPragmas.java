@@ -1,0 +1,149 @@
+package io.lightraft.jdbc.changes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lightraft.jdbc.hrana.JsonReader;
+import io.lightraft.jdbc.value.DateTimes;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The feed's PRAGMAs: their text, their results and their errors. */
+final class FeedPragmas {
+
+    /** The stored position of a consumer that has none. */
+    static final String NONE = "-";
+
+    /**
+     * The result of {@code PRAGMA changes}.
+     *
+     * @param standby whether another reader holds the consumer's name. Then the other components mean nothing.
+     * @param stored the consumer's stored position
+     */
+    record Page(List<Change> changes, String reached, String stored, boolean standby) {}
+
+    private FeedPragmas() {}
+
+    static String encode(String argument) {
+        return URLEncoder.encode(argument, UTF_8).replace("+", "%20");
+    }
+
+    private static String sql(String pragma, String value) {
+        return "PRAGMA " + pragma + "='" + value.replace("'", "''") + "'";
+    }
+
+    static void write(Connection connection, String pragma, String value) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql(pragma, value));
+        } catch (SQLException e) {
+            throw translate(e);
+        }
+    }
+
+    static void consumed(Connection connection, String consumer, String from, String to) throws SQLException {
+        write(connection, "consumed", consumer + " " + from + " " + to);
+    }
+
+    static List<String> watched(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = query(statement, "PRAGMA watch")) {
+            List<String> tables = new ArrayList<>();
+            while (rows.next()) {
+                tables.add(rows.getString("name"));
+            }
+            return tables;
+        }
+    }
+
+    static Page changes(Statement statement, String arguments, DateTimes moments) throws SQLException {
+        try (ResultSet rows = query(statement, sql("changes", arguments))) {
+            List<Change> changes = new ArrayList<>();
+            while (rows.next()) {
+                String op = rows.getString("op");
+                if (op.equals("standby")) {
+                    return new Page(List.of(), NONE, NONE, true);
+                } else if (op.equals("position")) {
+                    String stored = rows.getString("before");
+                    return new Page(changes, rows.getString("position"), stored == null ? NONE : stored, false);
+                }
+                changes.add(change(rows, op, moments));
+            }
+            throw new IOException("the final position is missing");
+        } catch (IOException e) {
+            throw new SQLNonTransientException("Invalid result of PRAGMA changes: " + e.getMessage() + ".", "XX000", e);
+        } catch (SQLException e) {
+            throw translate(e);
+        }
+    }
+
+    /** Older nodes ignore a PRAGMA that they don't know, as SQLite does. */
+    private static ResultSet query(Statement statement, String sql) throws SQLException {
+        if (!statement.execute(sql)) {
+            throw new SQLNonTransientException("The server has no change feed. Upgrade all nodes first.", "42000");
+        }
+        return statement.getResultSet();
+    }
+
+    private static SQLException translate(SQLException e) {
+        String message = String.valueOf(e.getMessage());
+        return message.contains("position is no longer available")
+                ? new PositionLostException(e)
+                : message.contains("consumer position has moved") ? new PositionMovedException(e) : e;
+    }
+
+    private static Change change(ResultSet row, String op, DateTimes moments) throws SQLException, IOException {
+        Change.Op kind = switch (op) {
+            case "c" -> Change.Op.INSERT;
+            case "u" -> Change.Op.UPDATE;
+            case "d" -> Change.Op.DELETE;
+            case "schema" -> Change.Op.SCHEMA;
+            case "reset" -> Change.Op.RESET;
+            default -> throw new IOException("unknown op '" + op + "'");
+        };
+        return new Change(
+                row.getString("position"),
+                row.getLong("index"),
+                Instant.parse(row.getString("time")),
+                row.getBoolean("last"),
+                row.getString("table"),
+                kind,
+                json(row.getBytes("key")) instanceof List<?> key
+                        ? key.stream().map(String::valueOf).toList()
+                        : List.of(),
+                row(row.getBytes("before"), moments),
+                row(row.getBytes("after"), moments));
+    }
+
+    private static @Nullable Object json(byte @Nullable [] text) throws IOException {
+        return text == null ? null : JsonReader.parse(text);
+    }
+
+    private static @Nullable Row row(byte @Nullable [] text, DateTimes moments) throws IOException {
+        if (!(json(text) instanceof Map<?, ?> columns)) {
+            return null;
+        }
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        columns.forEach((name, value) -> values.put(String.valueOf(name), value(value)));
+        return new Row(values, moments);
+    }
+
+    private static @Nullable Object value(@Nullable Object json) {
+        if (!(json instanceof Map<?, ?> fields)) {
+            return json;
+        }
+        return fields.get("length") instanceof Long length
+                ? new Row.Omitted(length, String.valueOf(fields.get("sha256")))
+                : Base64.getDecoder().decode(String.valueOf(fields.get("base64")));
+    }
+}
