@@ -1,0 +1,194 @@
+package io.lightraft.jdbc.spring;
+
+import io.lightraft.jdbc.changes.Changes;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
+
+/** Starts and stops an application's {@link OnChange} methods. */
+final class ChangeListeners implements SmartLifecycle, DisposableBean {
+
+    /** Below the web server's phases. Migrations run earlier still, while beans are created. */
+    private static final int PHASE = DEFAULT_PHASE - 8192;
+
+    /** How long the start waits for an election, or for the leader to bring new rules into force. */
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final long RETRY_PAUSE_MILLIS = 200;
+    private static final String OLD_RULES = "needs version 5 of the rules";
+
+    private final ConfigurableListableBeanFactory beans;
+    private final List<ListenerLoop> loops = new CopyOnWriteArrayList<>();
+    private volatile boolean running;
+
+    ChangeListeners(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    @Override
+    public int getPhase() {
+        return PHASE;
+    }
+
+    @Override
+    public void start() {
+        loops.clear();
+        List<ListenerMethod> methods = ListenerMethod.findAll(beans);
+        try {
+            for (ListenerMethod method : methods) {
+                loops.add(open(method));
+            }
+        } catch (RuntimeException e) {
+            stop();
+            throw e;
+        }
+        // Only now, so that each listener sees what the others write.
+        loops.forEach(ListenerLoop::start);
+        running = true;
+    }
+
+    private ListenerLoop open(ListenerMethod method) {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                DataSource source = dataSource(method);
+                Delivery.Target target = target(method, source);
+                return new ListenerLoop(target, Objects.requireNonNull(feedOf(source)));
+            } catch (SQLException e) {
+                String reason = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
+                boolean mayPass = e instanceof SQLTransientException || reason.contains(OLD_RULES);
+                if (!mayPass || System.nanoTime() - start > START_TIMEOUT.toNanos() || !pause()) {
+                    throw (IllegalStateException)
+                            method.invalid(reason + advice(reason)).initCause(e);
+                }
+            }
+        }
+    }
+
+    private static String advice(String reason) {
+        if (reason.contains(OLD_RULES)) {
+            return ". Upgrade all nodes before you deploy listeners. With the starter, new rules then wait for"
+                    + " lightraft.upgrade-after, a week by default; lightraft.upgrade-after=0 ends the wait";
+        }
+        return reason.contains("no such table")
+                ? ". Check the name in @OnChange, or create the table in a migration"
+                : "";
+    }
+
+    private static boolean pause() {
+        try {
+            Thread.sleep(RETRY_PAUSE_MILLIS);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private Delivery.Target target(ListenerMethod method, DataSource source) {
+        if (method.consumer == null
+                || !ClassUtils.isPresent(
+                        "org.springframework.jdbc.datasource.DataSourceUtils",
+                        getClass().getClassLoader())) {
+            return new Delivery.Target(method, source, null, null);
+        }
+        ListenerTransaction ofResets = null;
+        for (ListenerMethod reset : method.resetMethods) {
+            if (method.tables.stream().anyMatch(reset::covers) && ofResets == null) {
+                ofResets = ListenerTransaction.of(reset, source, beans);
+            }
+        }
+        return new Delivery.Target(method, source, ListenerTransaction.of(method, source, beans), ofResets);
+    }
+
+    /** Returns the primary DataSource if it is Lightraft's, and otherwise the only one that is. */
+    private DataSource dataSource(ListenerMethod method) throws SQLException {
+        DataSource primary = beans.getBeanProvider(DataSource.class).getIfUnique();
+        if (primary != null && feedOf(primary) != null) {
+            return primary;
+        }
+        List<DataSource> ours = new ArrayList<>();
+        for (DataSource source : beans.getBeansOfType(DataSource.class).values()) {
+            if (feedOf(source) != null) {
+                ours.add(source);
+            }
+        }
+        if (ours.size() != 1) {
+            throw method.invalid(
+                    ours.isEmpty()
+                            ? "no DataSource bean connects to Lightraft. Check spring.datasource.url"
+                            : "several DataSource beans connect to Lightraft. Mark one as @Primary");
+        }
+        return ours.get(0);
+    }
+
+    private static @Nullable Changes feedOf(DataSource source) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            return connection.isWrapperFor(Changes.class) ? connection.unwrap(Changes.class) : null;
+        }
+    }
+
+    /** Returns what each listener that is stuck has failed at, by its name. */
+    Map<String, String> problems() {
+        Map<String, String> problems = new LinkedHashMap<>();
+        for (ListenerLoop loop : loops) {
+            String problem = loop.problem();
+            if (problem != null) {
+                problems.put(loop.method.toString(), problem);
+            }
+        }
+        return problems;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    /** Stops on another thread, so that Spring's shutdown timeout applies to a listener that doesn't return. */
+    @Override
+    public void stop(Runnable done) {
+        Thread stopper = new Thread(
+                () -> {
+                    stop();
+                    done.run();
+                },
+                "lightraft-changes-stop");
+        stopper.setDaemon(true);
+        stopper.start();
+    }
+
+    @Override
+    public void stop() {
+        running = false;
+        List<ListenerLoop> stopping = List.copyOf(loops);
+        stopping.forEach(ListenerLoop::requestStop);
+        try {
+            for (ListenerLoop loop : stopping) {
+                loop.awaitStop();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Interrupts the listeners that have outlasted the shutdown timeout. */
+    @Override
+    public void destroy() {
+        loops.forEach(ListenerLoop::requestStop);
+        loops.forEach(ListenerLoop::interrupt);
+    }
+}
