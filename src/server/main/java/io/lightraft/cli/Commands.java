@@ -3,6 +3,7 @@ package io.lightraft.cli;
 import io.lightraft.cli.backup.BackupsCommand;
 import io.lightraft.cli.backup.RestoreCommand;
 import io.lightraft.cli.backup.UndoCommand;
+import io.lightraft.cli.changes.ChangesCommand;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.Subcommand;
 import io.lightraft.cli.offline.RecoverCommand;
@@ -42,6 +43,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             BackupCommand.class,
             LoadCommand.class,
             ImportCommand.class,
+            ChangesCommand.class,
             BackupsCommand.class,
             RestoreCommand.class,
             UndoCommand.class,

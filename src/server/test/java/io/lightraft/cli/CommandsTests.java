@@ -18,7 +18,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 class CommandsTests {
 
     @ParameterizedTest
-    @ValueSource(strings = {"sql", "backup", "load", "import", "backups", "restore", "recover", "skip", "train"})
+    @ValueSource(
+            strings = {"sql", "backup", "changes", "load", "import", "backups", "restore", "recover", "skip", "train"})
     void everyCommandHasHelpAndIsListed(String command, CapturedOutput output) throws Exception {
         Lightraft.main(new String[] {command, "--unknown", "--help"});
 

@@ -1,0 +1,100 @@
+package io.lightraft.cli.changes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lightraft.cli.command.ExitCode;
+import io.lightraft.cli.remote.RemoteCommand;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code changes [URL]}: follows the change feed until it is stopped. */
+@Command(
+        name = "changes",
+        description = {
+            "Follow the changes of watched tables, and print them or post them to a webhook.",
+            "Prints one JSON object per line. If its node is lost, it continues at another one."
+        })
+public final class ChangesCommand extends RemoteCommand {
+
+    private static final int DEFAULT_BATCH = 100;
+
+    @Parameters(
+            paramLabel = "URL",
+            arity = "0..1",
+            description = "A node, such as https://ann@10.77.0.1:4001. Default: a node from lightraft.toml.")
+    private @Nullable String url;
+
+    @Option(names = "--tables", paramLabel = "TABLE", split = ",", description = "Default: all watched tables.")
+    private List<String> tables = new ArrayList<>();
+
+    @Option(
+            names = "--after",
+            paramLabel = "POSITION",
+            description = "Begin after a position, or at: now (the default), oldest, snapshot (all rows first).")
+    private @Nullable String after;
+
+    @Option(
+            names = "--consumer",
+            paramLabel = "NAME",
+            description = "Store the position in the cluster, and continue there. A new name begins now.")
+    private @Nullable String consumer;
+
+    @Option(
+            names = "--post",
+            paramLabel = "URL",
+            description = "POST the changes as JSON arrays, each until the answer is 2xx. Needs --consumer.")
+    private @Nullable String post;
+
+    @Option(names = "--header", paramLabel = "'NAME: VALUE'", description = "Add a header to each POST.")
+    private List<String> headers = new ArrayList<>();
+
+    @Option(names = "--batch", paramLabel = "N", description = "At most N changes in a POST. Default: 100.")
+    private int batch = DEFAULT_BATCH;
+
+    @Override
+    protected int run() throws IOException, InterruptedException {
+        if (post != null && consumer == null) {
+            throw usageError("--post needs --consumer NAME, under which the cluster remembers what was delivered.");
+        } else if (after != null && consumer != null) {
+            throw usageError("--after cannot be combined with --consumer, which continues at its stored position.");
+        } else if (post == null && !headers.isEmpty()) {
+            throw usageError("--header needs --post URL.");
+        } else if (batch < 1) {
+            throw usageError("--batch must be at least 1.");
+        }
+        Follower.Sink sink = post == null ? this::print : new Webhook(post, headers);
+        FeedNodes nodes = new FeedNodes(connect(url));
+        Follower follower = new Follower(
+                nodes, tables, after, consumer == null ? null : new Consumer(nodes, consumer), batch, sink, errors);
+        Thread hook = new Thread(follower::stop, "shutdown");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            follower.run();
+        } finally {
+            follower.stop();
+            remove(hook);
+        }
+        return ExitCode.DONE;
+    }
+
+    /** Writes bytes, since JSON is UTF-8 whatever the locale. */
+    private boolean print(List<String> lines) {
+        for (String line : lines) {
+            out.writeBytes((line + "\n").getBytes(UTF_8));
+        }
+        return !out.checkError();
+    }
+
+    private static void remove(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // It is running.
+        }
+    }
+}

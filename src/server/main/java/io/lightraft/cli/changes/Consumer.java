@@ -1,0 +1,106 @@
+package io.lightraft.cli.changes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import okhttp3.Call;
+import okhttp3.MediaType;
+import okhttp3.RequestBody;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A named consumer's position in the cluster, and its claim to the name. */
+final class Consumer {
+
+    private static final String NONE = "-";
+
+    /** How often to store a position that has only passed the changes of other tables, so that those can be trimmed. */
+    private static final Duration QUIET_INTERVAL = Duration.ofMinutes(1);
+
+    private static final int RELEASE_TIMEOUT_SECONDS = 2;
+
+    final String name;
+
+    private final FeedNodes nodes;
+    private final String holder = UUID.randomUUID().toString();
+
+    /** The stored position; null if it is not known, as before a stream's first line. */
+    private @Nullable String stored;
+
+    /** The position up to which everything has been delivered. */
+    private String reached = NONE;
+
+    private boolean exists;
+    private long storedNanos = System.nanoTime();
+
+    Consumer(FeedNodes nodes, String name) {
+        this.nodes = nodes;
+        this.name = name;
+    }
+
+    String arguments() {
+        return "&consumer=" + URLEncoder.encode(name, UTF_8) + "&holder=" + holder;
+    }
+
+    /**
+     * Takes note of a stream's first position.
+     *
+     * @param from the stored position, or {@code -} for a new name
+     */
+    void begin(String from, String position) throws IOException {
+        if (from.equals(NONE) && exists) {
+            throw new Refusal("the consumer " + name + " was removed. Start again to continue with new changes");
+        }
+        stored = from;
+        reached = position;
+        if (from.equals(NONE)) {
+            store();
+        }
+        exists = true;
+    }
+
+    void delivered(String position) throws IOException {
+        reached = position;
+        store();
+    }
+
+    /** Takes note that there are no further changes for this consumer up to the position. */
+    void passed(String position) throws IOException {
+        reached = position;
+        if (System.nanoTime() - storedNanos > QUIET_INTERVAL.toNanos()) {
+            store();
+        }
+    }
+
+    /** Stores the position reached. If the node fails, call it again at another one, to avoid delivering twice. */
+    void store() throws IOException {
+        String from = stored;
+        if (from == null || from.equals(reached)) {
+            return;
+        }
+        String sql = "PRAGMA consumed='" + name + " " + from + " " + reached + "'";
+        RequestBody body = RequestBody.create(
+                JsonMapper.shared().writeValueAsBytes(List.of(sql)), MediaType.get("application/json"));
+        String error = nodes.json("/db/execute", body).at("/results/0/error").asString("");
+        if (error.contains("has moved")) {
+            stored = null;
+            throw new IOException("the position of " + name + " was stored already, perhaps by another process");
+        } else if (!error.isEmpty()) {
+            throw exists || error.contains("outcome unknown") ? new IOException(error) : new Refusal(error);
+        }
+        stored = reached;
+        storedNanos = System.nanoTime();
+    }
+
+    /** Lets a process that stands by take over at once. */
+    void release() throws IOException {
+        Call call = nodes.call("/db/changes?release=true" + arguments(), null);
+        call.timeout().timeout(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        call.execute().close();
+    }
+}
