@@ -51,6 +51,10 @@ public final class Claims {
     private final PeerCalls peers;
     private final LongSupplier nanoTime;
     private final Map<String, Claim> held = new HashMap<>();
+
+    /** When each recent release came. A read that its holder cancelled may still arrive, and must not claim again. */
+    private final Map<Request, Long> released = new HashMap<>();
+
     private long term;
 
     /** @param peers sends requests to {@link #PATH} */
@@ -117,13 +121,17 @@ public final class Claims {
         }
         long nanos = nanoTime.getAsLong();
         held.values().removeIf(claim -> nanos - claim.renewedNanos > LIFETIME.toNanos());
+        released.values().removeIf(since -> nanos - since > LIFETIME.toNanos());
+        if (request.release) {
+            released.put(request, nanos);
+        }
         Claim current = held.get(request.consumer);
         if (current != null && !current.holder.equals(request.holder)) {
             return Answer.TAKEN;
         }
         if (request.release) {
             held.remove(request.consumer);
-        } else {
+        } else if (!released.containsKey(new Request(request.consumer, request.holder, true))) {
             held.put(request.consumer, new Claim(request.holder, nanos));
         }
         return Answer.GRANTED;

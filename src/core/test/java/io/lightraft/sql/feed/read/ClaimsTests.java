@@ -38,6 +38,16 @@ class ClaimsTests {
     }
 
     @Test
+    void aReadThatArrivesAfterItsHoldersReleaseKeepsNobodyOut() {
+        claims("a");
+        follower.release("mail", "a");
+
+        claims("a");
+
+        assertThat(claims("b")).isTrue();
+    }
+
+    @Test
     void aClaimExpiresFifteenSecondsAfterItsLastRenewal() {
         claims("a");
         pass(14);
