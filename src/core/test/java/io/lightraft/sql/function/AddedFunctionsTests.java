@@ -96,7 +96,9 @@ class AddedFunctionsTests {
     @ParameterizedTest
     @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
             'a' REGEXP '('                           => invalid regular expression '('
-            'a' REGEXP '(a)\\1'                      => invalid regular expression
+            'a' REGEXP '(a)\\1'                      => backreferences are not supported
+            'a' REGEXP '(?<=a)'                      => lookaround is not supported
+            'a' REGEXP 'a(?!b)'                      => lookaround is not supported
             'a' REGEXP '((a{1000}){1000}){1000}'     => too large
             regexp_replace('a', 'a', '$1')           => no group 1
             """)

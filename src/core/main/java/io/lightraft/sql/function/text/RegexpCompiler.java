@@ -4,6 +4,7 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,6 +20,9 @@ public final class RegexpCompiler {
 
     private static final int MAX_SIZE = 10_000;
     private static final int MAX_GROUPS = 100;
+
+    /** RE2/J refuses these too, but with messages like "invalid named capture". */
+    private static final List<String> LOOKAROUND = List.of("?=", "?!", "?<=", "?<!");
 
     private static final String ESCAPE = "\\\\(?:[pPx]\\{[^}]*+}|[pP].|x..|[0-7]{1,3}|.)";
     private static final String MEMBER = "(?:" + ESCAPE + "|.)";
@@ -94,6 +98,10 @@ public final class RegexpCompiler {
             repeat(Math.max(1, count), text);
         } else if ("*+?".contains(text)) {
             repeat(1, text);
+        } else if (text.equals("(") && LOOKAROUND.stream().anyMatch(start -> pattern.startsWith(start, position))) {
+            throw new PatternSyntaxException("lookaround is not supported");
+        } else if (text.matches("\\\\[1-9]")) {
+            throw new PatternSyntaxException("backreferences are not supported");
         } else if (text.startsWith("(")) {
             if (!text.endsWith(")")) {
                 outer.push(new Outer(size, ignoreCase));
@@ -139,7 +147,9 @@ public final class RegexpCompiler {
             String to = item.group("to") == null ? from : item.group("to");
             others.append(
                     from == null ? item.group() : from.matches("[-^\\]\\[]") ? "\\" + item.group() : item.group());
-            if (ignoreCase && from != null && to != null) {
+            if (ignoreCase && item.group().matches("\\[:(lower|upper):]")) {
+                others.append("[:alpha:]");
+            } else if (ignoreCase && from != null && to != null) {
                 beyondAscii |= codePoint(to) > Byte.MAX_VALUE;
                 others.append(otherCases(codePoint(from), codePoint(to)));
             }

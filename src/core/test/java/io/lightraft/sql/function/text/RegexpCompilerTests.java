@@ -50,6 +50,8 @@ class RegexpCompilerTests {
     @CsvSource({
         "(?i)\\x{1c80}, В", // RE2/J alone never returns
         "(?i)[\\x{100}-\\x{ffff}], k",
+        "(?i)[[:lower:]é], A",
+        "(?i)[[:upper:]é], a",
         "(?i)\\x{2c2f}, \u2C5F", // a pair that JDK 17 doesn't know
         "(?i)\\x{264}, \uA7CB"
     })
