@@ -20,6 +20,11 @@ public enum FileFormat {
             "\\A(PK\3\4|BZh[1-9]1AY|\u00FD7zXZ|\\(\u00B5/\u00FD)",
             "Unpack it first; only gzip is read directly"),
     PARQUET("a Parquet file", "\\APAR1\u0015", "Export it as CSV, then run: lightraft import FILE.csv"),
+    /** Many web applications export these under the name of an Excel file. */
+    MARKUP(
+            "HTML or XML",
+            "\\A\\s*<(\\?xml|!DOCTYPE|html|table)[\\s>]",
+            "If it holds a table, open it in a spreadsheet, save it as CSV UTF-8, then run: lightraft import FILE.csv"),
     POSTGRESQL(
             "a PostgreSQL dump",
             "\\APGDMP|^-- PostgreSQL database (cluster )?dump|^SET (client_encoding|statement_timeout|search_path) ="

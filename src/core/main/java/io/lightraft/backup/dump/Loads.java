@@ -63,8 +63,7 @@ public record Loads(Database database, SqliteStateMachine machine, Path director
             return received;
         } catch (ZipException | EOFException e) {
             received.close();
-            throw new ReplicaException.Rejected(
-                    "the gzip file is damaged or truncated: " + e.getMessage() + ". Nothing was changed.");
+            throw new ReplicaException.Rejected("the gzip file is damaged or truncated. Nothing was changed.");
         } catch (IOException | RuntimeException e) {
             received.close();
             throw e;
