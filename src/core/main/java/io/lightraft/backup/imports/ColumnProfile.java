@@ -62,6 +62,10 @@ final class ColumnProfile {
     @Nullable
     Sample ambiguous;
 
+    /** The first integer beyond 64 bits. */
+    @Nullable
+    Sample oversized;
+
     /** The first value like 1.10, and whether there is one like 1.1. Together they suggest version numbers. */
     private @Nullable Sample paddedDecimal;
 
@@ -75,9 +79,18 @@ final class ColumnProfile {
     void addTyped(long line, Object value) {
         values++;
         point.add(value instanceof Number number ? number : null);
-        if (point.other == null && value instanceof String text) {
-            point.other = new Sample(line, text);
-            first = point.other;
+        if (value instanceof String text) {
+            checkSize(line, text);
+            if (point.other == null) {
+                point.other = new Sample(line, text);
+                first = point.other;
+            }
+        }
+    }
+
+    private void checkSize(long line, String text) {
+        if (oversized == null && NumberStyle.isOversized(text)) {
+            oversized = new Sample(line, text);
         }
     }
 
@@ -117,12 +130,14 @@ final class ColumnProfile {
                 paddedDecimal = new Sample(line, text);
             }
         }
-        if (isDecimal && conversion == null && comma.other != null) {
+        // The profile must not depend on the conversion, which is chosen from it. Three decimals may be thousands.
+        if (isDecimal && conversion == null && comma.other != null && length != end + 4) {
             point.numbers++;
             point.hasReals = true;
             point.hasFractions = true;
             return null;
         }
+        checkSize(line, text);
         Number withPoint = read(NumberStyle.POINT, line, text);
         Number withComma = read(NumberStyle.COMMA, line, text);
         if (ambiguous == null && withPoint != null && withComma != null && !withPoint.equals(withComma)) {

@@ -103,10 +103,11 @@ final class ColumnTypes {
             return Decision.text(column + " is text: it has fractions, and integers too long for a REAL.");
         }
         Sample doubtful = options.decimal() == null ? doubtful(profile, style) : null;
-        Sample version = profile.possibleVersion();
-        String note = version == null
+        boolean mayBeCode = options.decimal() == null && !reading.hasFractions;
+        Sample altered = mayBeCode ? reading.grouped : profile.possibleVersion();
+        String note = altered == null
                 ? null
-                : column + " holds numbers: " + version + ". If its last zero matters, use --text " + shown(name) + ".";
+                : column + " holds numbers: " + altered + ". To keep them as written, use --text " + shown(name) + ".";
         return doubtful == null
                 ? new Decision(type, byAffinity ? null : style, note, null)
                 : Decision.text(column + " is text: " + doubtful + ". If that is a number, use --decimal "

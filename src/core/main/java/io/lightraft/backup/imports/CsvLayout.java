@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The dialect of a CSV file and where its table begins, judging by its first records.
@@ -188,10 +189,13 @@ record CsvLayout(Dialect dialect, int skippedLines, List<Fields> sample) {
     private static void checkTitle(List<Fields> records, int header, boolean padded) {
         Fields first = records.get(0);
         boolean isOneCell = header == 1 && first.size() == 1 && first.width() == 1;
-        if (isOneCell && (padded || first.values.get(0).matches("(?U)\\w+"))) {
+        boolean hasNumbers = records.stream()
+                .skip(header + 1L)
+                .anyMatch(row -> IntStream.range(0, row.size()).anyMatch(row::isNumber));
+        if (isOneCell && (padded || first.values.get(0).matches("(?U)\\w+") && !hasNumbers)) {
             throw new ImportException(
                     first.line,
-                    shown(first.values.get(0)) + " may be a title, or the header of" + " the only column. Use --skip "
+                    shown(first.values.get(0)) + " may be a title, or the header of the only column. Use --skip "
                             + first.line + " to skip it, or --delimiter tab for one column");
         }
     }

@@ -53,6 +53,10 @@ final class CsvParser implements Closeable {
             return width;
         }
 
+        boolean isNumber(int index) {
+            return index < size() && values.get(index).strip().matches("-?\\d[\\d.,]*");
+        }
+
         long filled() {
             return values.stream().filter(value -> !value.isBlank()).count();
         }

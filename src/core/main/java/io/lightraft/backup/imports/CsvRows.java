@@ -74,9 +74,9 @@ final class CsvRows implements RowSource {
     private void checkHeaderOfNewTable() {
         List<Fields> rows = layout.sample().subList(1, layout.sample().size());
         int[] numeric = IntStream.range(0, first.size())
-                .filter(i -> rows.stream().anyMatch(row -> isNumber(row, i)) || rows.isEmpty() && isNumber(first, i))
+                .filter(i -> rows.stream().anyMatch(row -> row.isNumber(i)) || rows.isEmpty() && first.isNumber(i))
                 .toArray();
-        if (numeric.length > 0 && IntStream.of(numeric).allMatch(i -> isNumber(first, i))) {
+        if (numeric.length > 0 && IntStream.of(numeric).allMatch(i -> first.isNumber(i))) {
             throw new ImportException(
                     first.line,
                     "the row may be data rather than a header, as it has numbers like"
@@ -104,11 +104,7 @@ final class CsvRows implements RowSource {
     private static boolean looksLikeHeader(Fields fields) {
         return IntStream.range(0, fields.size())
                 .noneMatch(i ->
-                        isNumber(fields, i) && !(i > 0 && fields.values.get(i).matches("(19|20)\\d\\d")));
-    }
-
-    private static boolean isNumber(Fields fields, int index) {
-        return index < fields.size() && fields.values.get(index).strip().matches("-?\\d[\\d.,]*");
+                        fields.isNumber(i) && !(i > 0 && fields.values.get(i).matches("(19|20)\\d\\d")));
     }
 
     @Override

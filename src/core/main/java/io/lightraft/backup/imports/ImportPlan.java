@@ -35,7 +35,9 @@ final class ImportPlan {
     private static String checked(String sql) {
         SqlText text = SqlText.parse(sql);
         if (text.kind() != SqlText.Kind.WRITE) {
-            throw new ImportException("can't run " + ImportException.shown(sql) + ": " + text.refusal());
+            // A client's writes to Lightraft's own tables are ignored rather than refused, and so have no reason.
+            String reason = text.refusal().isEmpty() ? "names beginning with _lightraft_ are reserved" : text.refusal();
+            throw new ImportException("can't run " + ImportException.shown(sql) + ": " + reason);
         }
         return text.sql();
     }

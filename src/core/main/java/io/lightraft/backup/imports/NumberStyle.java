@@ -92,6 +92,17 @@ public enum NumberStyle {
         return number.charAt(0) != mark && at < number.length() && grouping.indexOf(number.charAt(at)) >= 0;
     }
 
+    /** Whether the text is an integer beyond 64 bits. */
+    static boolean isOversized(String text) {
+        if (text.length() <= SAFE_DIGITS) {
+            return false;
+        }
+        String number = text.strip();
+        int start = isAt(number, 0, '-') || isAt(number, 0, '+') ? 1 : 0;
+        return skipDigits(number, start) == number.length()
+                && !NumberInput.inLongRange(number.substring(start).replaceFirst("^0+", ""), isAt(number, 0, '-'));
+    }
+
     /** Returns null if the integer has more than 64 bits, or is -0. */
     private static @Nullable Long exactLong(String digits) {
         boolean isNegative = digits.charAt(0) == '-';

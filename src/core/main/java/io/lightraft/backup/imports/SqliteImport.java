@@ -39,7 +39,8 @@ final class SqliteImport {
 
     private static final String COLUMNS = "SELECT name, type FROM pragma_table_xinfo(?) WHERE hidden = 0";
 
-    private static final Pattern CONTENTLESS = Pattern.compile("(?i)\\bcontent\\s*=\\s*(''|\"\"|[,)])");
+    private static final Pattern NOT_COPYABLE =
+            Pattern.compile("(?i)\\bcontent\\s*=\\s*(''|\"\"|[,)])|\\blanguageid\\s*=");
     private static final Pattern WITHOUT_OWN_ROWS =
             Pattern.compile("(?i)\\busing\\s+\\W?(fts5vocab|fts4aux|fts3tokenize|dbstat)");
 
@@ -119,9 +120,10 @@ final class SqliteImport {
                 || definition.isVirtual
                         && WITHOUT_OWN_ROWS.matcher(definition.sql).find()) {
             return;
-        } else if (definition.isVirtual && CONTENTLESS.matcher(definition.sql).find()) {
-            throw new ImportException("the full-text table " + shown(name) + " has no content to copy. Import the"
-                    + " other tables with --table NAME, or use load for the whole file");
+        } else if (definition.isVirtual && NOT_COPYABLE.matcher(definition.sql).find()) {
+            throw new ImportException(
+                    "the full-text table " + shown(name) + " can't be copied, as it has no"
+                            + " content or a languageid. Import the other tables with --table NAME, or use load for the whole file");
         }
         List<ImportResult.Column> columns = columns(source, name);
         List<String> names =

@@ -226,6 +226,9 @@ final class TableImport {
         } else if (field.target != null && field.target.generated()) {
             plan.notes.add("column " + shown(given) + " was left out, as the table generates it.");
             return false;
+        } else if (field.target != null && field.target.convertsToInteger() && field.profile.oversized != null) {
+            throw new ImportException("column " + shown(given) + " is " + field.target.type() + ", and would round an"
+                    + " integer beyond 64 bits: " + field.profile.oversized + ". Import it into a TEXT column");
         } else if (field.decision.ambiguity() != null) {
             throw new ImportException(field.decision.ambiguity());
         }

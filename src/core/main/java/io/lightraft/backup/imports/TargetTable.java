@@ -42,6 +42,11 @@ record TargetTable(String name, List<Column> columns, List<ForeignKey> foreignKe
             return !type.contains("INT") && type.matches(".*(CHAR|CLOB|TEXT).*");
         }
 
+        /** Whether SQLite stores text like 12 as an integer here. It does for unknown types such as STRING, too. */
+        boolean convertsToInteger() {
+            return type.contains("INT") || !isText() && !type.matches("|ANY|.*(BLOB|REAL|FLOA|DOUB).*");
+        }
+
         boolean isNumeric() {
             return !isText() && type.matches(".*(INT|REAL|FLOA|DOUB|DEC|NUM).*");
         }

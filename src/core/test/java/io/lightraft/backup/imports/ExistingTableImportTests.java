@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,6 +43,29 @@ class ExistingTableImportTests extends ImportTestBase {
 
         assertThat(rows()).isEqualTo("1,'Ann','01',1.5,3,'new','x',3.0 / 2,'Bob','20',2.0,4,'old','x',4.0");
         assertThat(rows("SELECT * FROM log")).isEqualTo("'Ann' / 'Bob'");
+    }
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void mixedDecimalMarksAreAmbiguousInAnyOrder() {
+        sql.run("CREATE TABLE t(name TEXT, price REAL)");
+
+        assertRefused("name;price\na;1.5\nb;1.234\nc;1,5\n", "line 3", "--decimal");
+        assertRefused("name;price\na;1,5\nb;1.234\nc;1.5\n", "line 3", "--decimal");
+    }
+
+    @Test
+    void refusesAnIntegerThatTheColumnWouldRound() throws IOException {
+        String id = "12345678901234567890";
+        sql.run("CREATE TABLE t(a INTEGER, b STRING, c REAL, d TEXT, e)");
+
+        assertRefused("a,d\nn/a,x\n" + id + ",x\n", "line 3", "TEXT");
+        assertRefused("b,d\n-" + id + ",x\n", "line 2", "TEXT");
+        assertRefused("{\"a\":" + id + "}", "line 1", "TEXT");
+        assertRefused("{\"a\":\"5\"}\n{\"a\":\"" + id + "\"}", "line 2", "TEXT");
+        imported("a,c,d,e\n9223372036854775807,100000000000000000000," + id + "," + id);
+
+        assertThat(rows()).isEqualTo("9223372036854775807,NULL,1.0E20,'" + id + "','" + id + "'");
     }
 
     @Test

@@ -64,6 +64,7 @@ class SqliteImportTests extends ImportTestBase {
         byte[] file = database("CREATE TABLE t(a); INSERT INTO t VALUES(zeroblob(20000))");
         assertRefused(Arrays.copyOf(file, 9_000), "can't be read");
         assertRefused(database("CREATE TABLE t(a); CREATE VIRTUAL TABLE f USING fts5(a, content='')"), "no content");
+        assertRefused(database("CREATE TABLE t(a); CREATE VIRTUAL TABLE f USING fts4(a, languageid=l)"), "languageid");
         assertRefused(database("CREATE TABLE t(a); CREATE VIEW v AS SELECT * FROM _lightraft_registry"), "_lightraft");
         assertRefused(database("PRAGMA user_version = 1"), "no tables");
 

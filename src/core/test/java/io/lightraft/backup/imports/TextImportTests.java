@@ -42,6 +42,7 @@ class TextImportTests extends ImportTestBase {
                 CLEAN.replace("\n", "\n  \n,,\n"),
                 "\n\n" + CLEAN,
                 "Prices in March\n" + CLEAN,
+                "Prices\n" + CLEAN,
                 "Prices,,\n,,\n" + CLEAN,
                 "Exported,2024-03-01\nBy,Ann\n\n" + CLEAN,
                 "# by Ann, Bob, Cy, Di\n" + CLEAN,
@@ -145,6 +146,7 @@ class TextImportTests extends ImportTestBase {
                 arguments("1,Ann\n2,Bob\n", "--no-header", "header=false", "1,'Ann' / 2,'Bob'"),
                 arguments("land,2024\nPeru,7\n", "--header", "header=true", "'Peru',7"),
                 arguments("Full name\nDoe, Jo\nRoe, Al\n", "--delimiter", "delimiter=tab", "'Doe, Jo' / 'Roe, Al'"),
+                arguments("tags\nred;new\nblue;old\n", "--delimiter", "delimiter=tab", "'red;new' / 'blue;old'"),
                 arguments("Who,,Score,\na,b,c,d\nx,y,1,2\n", "--skip 1", "skip=1", "'x','y',1,2"),
                 arguments("a\tb\n\"So\" what\t1\n", "--quote none", "quote=none", "'\"So\" what',1"),
                 arguments("{\"n\":[1],\"data\":[{\"a\":1},{\"a\":2}]}", "--key", "key=data", "1 / 2"));
@@ -162,8 +164,9 @@ class TextImportTests extends ImportTestBase {
 
     @Test
     void otherColumnsSettleTheDecimalMark() throws IOException {
-        imported("a;b;c;d\n1,234;1.000,5;45.000;7 000\n");
+        ImportResult result = imported("a;b;c;d\n1,234;1.000,5;45.000;7 000\n");
 
+        assertThat(result.notes()).anyMatch(note -> note.contains("--text \"d\""));
         assertThat(rows()).isEqualTo("1.234,1000.5,45000,7000");
     }
 
@@ -212,6 +215,8 @@ class TextImportTests extends ImportTestBase {
         assertRefused("", "empty");
         assertRefused(" \n,,\n", "no rows");
         assertRefused("CREATE TABLE t(a, b);", "lightraft load");
+        assertRefused("<!DOCTYPE html>\n<table><tr><td>a, b</td></tr>\n</table>", "HTML or XML");
+        assertRefused("<?xml version=\"1.0\"?>\n<Workbook/>", "HTML or XML");
 
         assertThat(rows("SELECT name FROM sqlite_schema")).isEmpty();
     }
