@@ -199,8 +199,12 @@ public record BranchChoice(Branch branch, List<String> remarks) {
         if (!earlier.isEmpty()) {
             throw new AmbiguousException("the newest history at " + place + " is that of a new cluster, which began"
                     + " without data at " + chosen.branch().begun() + ", as after the loss of all disks. Choose one:"
-                    + earlier.stream()
-                            .map(branch -> "\n  --branch " + describe(branch) + " for the earlier data")
+                    + own.stream()
+                            .filter(other -> earlier.contains(other.branch()))
+                            .map(other -> "\n  --branch " + describe(other.branch())
+                                    + (other.predecessors(own).isEmpty()
+                                            ? " for the earlier data"
+                                            : " for an earlier cluster that also began without data"))
                             .collect(Collectors.joining())
                     + "\n  --branch " + describe(chosen.branch()) + " for the new cluster's data");
         }

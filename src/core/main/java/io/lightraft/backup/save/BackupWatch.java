@@ -163,10 +163,13 @@ final class BackupWatch {
                 : warn(
                         predecessor,
                         "THIS CLUSTER BEGAN WITHOUT DATA, but " + place + " has an earlier backup of cluster "
-                                + origin.cluster() + ", with writes up to "
-                                + Instant.ofEpochMilli(earlier.get(0).latestMillis())
-                                + ". If its disks were lost, stop the application and run restore --branch "
-                                + earlier.get(0).id()
+                                + origin.cluster() + ". If its disks were lost, stop the application and run restore"
+                                // Of several, the latest may be that of another cluster that came back empty.
+                                + (earlier.size() == 1
+                                        ? " --branch " + earlier.get(0).id() + ", which has writes up to "
+                                                + Instant.ofEpochMilli(
+                                                        earlier.get(0).latestMillis())
+                                        : ", which lists the " + earlier.size() + " earlier histories to choose from")
                                 + " (docs/backups.md). If the new start is intended, move the earlier folders away,"
                                 + " or back up to another location");
     }

@@ -1,6 +1,7 @@
 package io.lightraft.backup.save;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.Branch;
@@ -9,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -85,6 +88,31 @@ class BackupWatchTests extends SavingLeaderTestSupport {
         Files.move(stored(earlier), directory.resolve("moved"));
         pass(CHECK);
         assertThat(leader.state().warning()).isNull();
+    }
+
+    @Test
+    void recommendsNoBranchIfTheClusterCameBackEmptyTwice() throws IOException {
+        pass(Duration.ZERO);
+        String withData = saving();
+        List<String> empty = new ArrayList<>();
+        for (int loss = 1; loss <= 2; loss++) {
+            SavedCluster lost = cluster;
+            cluster = lost.blank(directory.resolve("disk" + loss));
+            lost.close();
+            if (loss == 2) {
+                cluster.writeNothing(1); // or the two empty clusters would have the same lineage
+            }
+            cluster.write("CREATE TABLE t(a)");
+            leader = leader(cluster, Duration.ofDays(30));
+            pass(INTERVAL);
+            empty.add(saving());
+        }
+
+        assertThat(leader.state().warning()).contains("WITHOUT DATA").doesNotContain("--branch");
+        assertThatThrownBy(() -> restored(Target.NEWEST))
+                .hasMessageFindingMatch(withData + " .* for the earlier data")
+                .hasMessageFindingMatch(empty.get(0) + " .* also began without data")
+                .hasMessageFindingMatch(empty.get(1) + " .* for the new cluster");
     }
 
     @Test
