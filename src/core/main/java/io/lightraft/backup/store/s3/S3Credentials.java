@@ -98,8 +98,14 @@ final class S3Credentials {
 
     private Source choose(AwsProfiles files) throws PlaceException {
         Source found = fromEnvironment();
+        String notes = files.problems().isEmpty() ? "" : ". Note that " + String.join("; ", files.problems());
         if (found == null) {
-            found = fromProfile(files, files.selected(), new HashSet<>());
+            String name = files.selected();
+            if (!name.equals("default") && files.content().profile(name).isEmpty()) {
+                throw invalid(
+                        "there is no profile [" + name + "] in " + files.paths() + ": correct AWS_PROFILE" + notes);
+            }
+            found = fromProfile(files, name, new HashSet<>());
         }
         String tokenFile = variable("AWS_WEB_IDENTITY_TOKEN_FILE");
         if (found == null && tokenFile != null) {
@@ -118,8 +124,7 @@ final class S3Credentials {
         if (found == null) {
             throw invalid("no S3 credentials found: set " + ID + " and " + SECRET + ", write them into the profile ["
                     + files.selected() + "] in " + files.paths() + ", give the pod a role, or set instanceRole = true"
-                    + " (--instance-role) to use the machine's role"
-                    + (files.problems().isEmpty() ? "" : ". Note that " + String.join("; ", files.problems())));
+                    + " (--instance-role) to use the machine's role" + notes);
         }
         return found;
     }

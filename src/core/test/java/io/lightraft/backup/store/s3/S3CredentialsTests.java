@@ -82,6 +82,18 @@ class S3CredentialsTests {
     }
 
     @Test
+    void usesNoRoleInPlaceOfAMisspelledProfile() throws IOException {
+        useWebIdentity();
+        write("config", "[profile backup]\nregion = eu-south-2\n");
+        environment.put("AWS_PROFILE", "bakup");
+        assertThatThrownBy(this::signature).hasMessageContainingAll("AWS_PROFILE", "[bakup]");
+        assertThat(sts.requests()).isEmpty();
+
+        environment.put("AWS_PROFILE", "backup");
+        assertThat(signature()).contains("role-id/");
+    }
+
+    @Test
     void doesNotAskTheMetadataServiceByDefault() {
         assertThatThrownBy(this::signature)
                 .isInstanceOf(PlaceException.class)
