@@ -147,6 +147,17 @@ class DocumentationTests {
                 .allSatisfy(name -> assertThat(page).containsPattern("(?m)^\\|[^|]*`" + name + "`"));
     }
 
+    @Test
+    void applicationsAreToldToAddTheAwsSdkThatIsTested() throws IOException {
+        String pom = Files.readString(Path.of("pom.xml"));
+
+        assertThat(Pattern.compile("<version>(.*)</version>")
+                        .matcher(Files.readString(Path.of("docs/s3.md")))
+                        .results())
+                .isNotEmpty()
+                .allSatisfy(version -> assertThat(pom).contains("<aws-sdk.version>" + version.group(1) + "<"));
+    }
+
     /** {@code LightraftPropertiesTests} checks that the metadata file read here matches the properties class. */
     @Test
     void everyPropertyOfTheStarterIsDescribed() throws IOException {
