@@ -30,6 +30,10 @@ public final class BackupFile {
             }
             return;
         }
+        Path folder = file.getParent();
+        if (folder != null && !Files.isDirectory(folder)) {
+            throw new IOException("no such directory: " + folder);
+        }
         // A unique name, because another backup to the same file may be running.
         Path unfinished = Path.of(file + "." + UUID.randomUUID() + ".part");
         unfinished.toFile().deleteOnExit(); // finally doesn't run on a signal

@@ -40,6 +40,14 @@ class BackupFileTests {
         Files.delete(made);
     }
 
+    @Test
+    void namesAMissingDirectory() {
+        Path missing = directory.resolve("missing");
+
+        assertThatThrownBy(() -> BackupFile.write(new ByteArrayInputStream(today), missing.resolve("copy.db")))
+                .hasMessageEndingWith("no such directory: " + missing);
+    }
+
     private static Connection open(Path file) throws SQLException {
         return DriverManager.getConnection("jdbc:sqlite:" + file);
     }
