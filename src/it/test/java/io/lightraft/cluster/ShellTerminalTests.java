@@ -115,6 +115,7 @@ class ShellTerminalTests {
         type("surname, \"first name\");\r", "0 rows affected", "lightraft=# ");
         type("INSERT INTO peo\t(surn\t, firs\t) VALUES('a\\b!', 'Zoë');\r", "1 row affected", "lightraft=# ");
         type(UP + "\r", "1 row affected", "lightraft=# ");
+        type("SELECT 67\u001B[D*\u001B[C;\r", "42", "lightraft=# ");
         type("DROP TABLE people;", "people;");
         type(CTRL_C, "lightraft=# ");
         type(".mod\tcs\t\r", "lightraft=# ");

@@ -137,6 +137,10 @@ final class Interactive {
                 if (!sequence.startsWith("\\E")) {
                     repaired.bind(binding, sequence);
                 }
+                // An arrow key that is pressed while a statement runs arrives in the terminal's normal mode.
+                if (sequence.matches("\\eO[A-DFH]")) {
+                    repaired.bind(binding, sequence.replace('O', '['));
+                }
             });
             return repaired;
         });
