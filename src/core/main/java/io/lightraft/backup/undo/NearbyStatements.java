@@ -1,6 +1,7 @@
 package io.lightraft.backup.undo;
 
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.apply.EntryStatements;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.latency.StatementShape;
 import java.io.IOException;
@@ -68,13 +69,16 @@ public final class NearbyStatements {
     private void add(CommittedEntry entry, long clockMillis) {
         Command command = BackupLog.command(entry);
         if (command instanceof Command.Load || command instanceof Command.Assembled) {
-            String text =
-                    command instanceof Command.Load ? StatementText.LOAD : "(a database load, or a very long write)";
+            String text = command instanceof Command.Load
+                    ? StatementText.LOAD
+                    : "(a database load, an import or a very long write)";
             add(new Line(total++, entry.index(), clockMillis, text), text);
         }
-        command.forEachStatement(statement -> add(
-                new Line(total++, entry.index(), clockMillis, StatementText.shortened(statement)),
-                StatementShape.of(statement.sql()).sql()));
+        EntryStatements.list(
+                command,
+                (statement, result) -> add(
+                        new Line(total++, entry.index(), clockMillis, StatementText.shortened(statement)),
+                        StatementShape.of(statement.sql()).sql()));
     }
 
     private void add(Line line, String shape) {

@@ -64,7 +64,7 @@ public final class StatementSearch implements AutoCloseable {
         log.forEach(fromMillis, toMillis, (entry, clockMillis) -> {
             Command command = BackupLog.command(entry);
             Matches inLog = new Matches(entry.index(), clockMillis);
-            command.forEachStatement(statement -> inLog.accept(statement, null));
+            EntryStatements.list(command, inLog);
             if (!inLog.kept.isEmpty() || command instanceof Command.Assembled || command instanceof Command.Load) {
                 Matches replayed = new Matches(entry.index(), clockMillis);
                 Outcome outcome = replay(entry, replayed);

@@ -74,7 +74,7 @@ public final class Undo {
                 outcome = restoreStates(entry, statements);
             }
             statements.checkReversible(entry.index(), outcome);
-            if (statement != WHOLE_ENTRY) {
+            if (statement != WHOLE_ENTRY && statements.count > 1) {
                 narrowStates(entry, statement);
             }
             return compare(entry, statements, newest, except, out);

@@ -6,6 +6,7 @@ import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.EntryRunner.DecodedEntry;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Statement;
@@ -47,6 +48,22 @@ public final class EntryStatements {
         database = machine.database();
     }
 
+    /** Lists a command's statements without running them. An import has one for each table that it fills. */
+    public static void list(Command command, Listener listener) {
+        if (!(command instanceof Command.Import rows)) {
+            command.forEachStatement(statement -> listener.accept(statement, null));
+            return;
+        }
+        for (ImportStep step : rows.steps()) {
+            if (step.kind() == ImportStep.Kind.INSERT) {
+                String into = step.sql().replaceFirst("(?s) SELECT [^\"]*$", "");
+                listener.accept(
+                        Statement.of("/* import */ " + into),
+                        new StatementResult.Changed(step.last() - step.first() + 1, 0));
+            }
+        }
+    }
+
     Outcome apply(CommittedEntry entry, Listener listener) throws SQLException {
         Command command = decode(entry).command();
         boolean repeated = command != null && isRepeated(command.key(), Objects.requireNonNull(entry.header()));
@@ -56,7 +73,7 @@ public final class EntryStatements {
             database.writer().rollback();
             database.reopen();
         } else if (command != null && !(command instanceof Command.Write)) {
-            command.forEachStatement(statement -> listener.accept(statement, null));
+            list(command, listener);
         }
         List<StatementResult> results =
                 Objects.requireNonNullElse(machine.apply(List.of(entry)).get(0), List.of());
@@ -91,7 +108,7 @@ public final class EntryStatements {
         } else if (work.command() instanceof Command.Write write) {
             run(new Command.Write(write.statements().subList(0, count), write.mode(), write.session(), null), work);
         } else {
-            throw new SQLException("it is neither a write nor a transaction");
+            throw new SQLException("it is an import. Leave tables out with --except instead");
         }
         database.writer().commit();
     }

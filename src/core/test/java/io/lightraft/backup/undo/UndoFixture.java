@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.dump.DiskSpaceOnNodes;
 import io.lightraft.backup.dump.Loads;
+import io.lightraft.backup.imports.ImportOptions;
+import io.lightraft.backup.imports.Importer;
 import io.lightraft.backup.restore.RestoreProgress;
 import io.lightraft.backup.save.SavedCluster;
 import io.lightraft.node.api.state.CommittedEntry;
@@ -24,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A node with foreign keys on, and its continuous backup. */
@@ -102,6 +105,16 @@ final class UndoFixture implements AutoCloseable {
             load.load(new Session(), false, ReadOptions.DEFAULT);
             return load.report();
         }
+    }
+
+    /** Imports a CSV file, and returns the index of its entry. */
+    long importCsv(String table, String csv) throws IOException {
+        Loads loads = new Loads(node.database, node.machine, directory, new DiskSpaceOnNodes(List::of));
+        try (Loads.ReceivedDatabase upload = loads.receive(new ByteArrayInputStream(csv.getBytes(UTF_8)), -1)) {
+            ImportOptions options = ImportOptions.of(Map.of("name", table + ".csv")::get);
+            new Importer(loads, options, ReadOptions.DEFAULT, message -> {}).run(upload.file());
+        }
+        return lastIndex();
     }
 
     /** Undoes an entry, and returns the lines about skipped rows. */

@@ -303,6 +303,23 @@ class UndoTests {
     }
 
     @Test
+    void findsAndUndoesAnImportAsOneStatement() throws IOException {
+        createShop();
+        long created = db.importCsv("fresh", "a,b\n1,x\n");
+        long imported = db.importCsv("purchase", "id,customer\n40,1\n50,2\n");
+        db.run("INSERT INTO purchase VALUES(60, 3)");
+
+        assertThat(db.search("import"))
+                .extracting(Match::index, Match::effect, Match::of)
+                .containsExactly(tuple(created, "1 row", 1), tuple(imported, "2 rows", 1));
+        assertThat(db.search("INSERT INTO purchase")).extracting(Match::index).contains(imported);
+        assertThat(db.search("sqlite_schema")).isEmpty();
+        db.load(db.script(imported, 1));
+
+        assertThat(db.rows("SELECT id FROM purchase")).isEqualTo("10 20 30 60");
+    }
+
+    @Test
     void findsAndUndoesHeavyAndLongWrites() throws IOException {
         db.run("CREATE TABLE t(id INTEGER PRIMARY KEY, v)", NUMBERS + "INSERT INTO t SELECT i, i FROM n");
         long firstAttempt = db.lastIndex() + 1;
