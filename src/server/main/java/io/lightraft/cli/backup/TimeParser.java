@@ -66,13 +66,22 @@ final class TimeParser {
      * is the last time that the clock showed it.
      */
     static Instant parseLocal(String text, Instant now, ZoneId here) {
+        try {
+            return complete(text, now, here);
+        } catch (StartupException e) {
+            throw new StartupException("\"" + text + "\" is not a valid time; expected a format like 14:03,"
+                    + " '14:03 Europe/Berlin', 14:03+01:00 or " + now.truncatedTo(ChronoUnit.SECONDS));
+        }
+    }
+
+    private static Instant complete(String text, Instant now, ZoneId here) {
         Matcher clock = TIME_OF_DAY.matcher(text.strip());
         if (clock.matches()) {
             String time = (clock.group(1).indexOf(':') == 1 ? "0" : "") + clock.group(1) + clock.group(2);
             // Allow for a clock that is a little behind the user's.
             Instant latest = now.plus(10, ChronoUnit.MINUTES);
             for (LocalDate day = LocalDate.ofInstant(now, here).plusDays(2); ; day = day.minusDays(1)) {
-                Instant candidate = parseLocal(day + " " + time, now, here);
+                Instant candidate = complete(day + " " + time, now, here);
                 if (!candidate.isAfter(latest)) {
                     return candidate;
                 }

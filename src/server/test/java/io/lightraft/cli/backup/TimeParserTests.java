@@ -64,4 +64,12 @@ class TimeParserTests {
     void aSearchTakesTheLatestSuchTimeInTheLocalZone(String text, String moment) {
         assertThat(TimeParser.parseLocal(text, NOW, ZoneId.of("Europe/Berlin"))).isEqualTo(moment);
     }
+
+    @ParameterizedTest
+    @CsvSource({"25:00", "14:03 CEST", "2:03pm", "yesterday", "2026-07-22"})
+    void anInvalidSearchTimeIsQuotedAsTyped(String text) {
+        assertThatThrownBy(() -> TimeParser.parseLocal(text, NOW, ZoneId.of("Europe/Berlin")))
+                .hasMessageStartingWith('"' + text + '"')
+                .hasMessageContaining("like 14:03");
+    }
 }
