@@ -76,7 +76,7 @@ public final class StatementSearch implements AutoCloseable {
 
     /** Returns null if the state before the entry can't be restored. */
     private @Nullable Outcome replay(CommittedEntry entry, Matches matches) throws IOException {
-        if (!canReplay) {
+        if (!canReplay || log.branch().copies().stream().noneMatch(copy -> copy.index() < entry.index())) {
             return null;
         }
         try {
