@@ -111,7 +111,7 @@ final class UndoScript {
                 .toList();
         statement(
                 "CREATE TEMP TABLE " + GUARD + "(same_schema CONSTRAINT \"the schema has changed since this script was"
-                        + " written. Run undo again once the change is in the backup\" CHECK (same_schema))");
+                        + " written, or it has already run. Run undo again once the change is in the backup\" CHECK (same_schema))");
         statement("INSERT INTO " + GUARD + " SELECT count(*) = " + expected.size()
                 + " AND count(*) = count(*) FILTER (WHERE sql IN ("
                 + Sql.list(expected, sql -> "\n    " + literal(sql))
