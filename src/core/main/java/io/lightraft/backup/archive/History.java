@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class History implements AutoCloseable {
 
-    private static final int READ_AHEAD = 3;
+    /** How many pieces are in memory at once. Each has up to 16 MiB, so a small heap gets no read-ahead. */
+    private static final int READ_AHEAD =
+            (int) Math.max(1, Math.min(3, Runtime.getRuntime().maxMemory() / (48 << 20)));
 
     private record LoadedPiece(Piece piece, HistoryDigest after) {}
 

@@ -38,6 +38,9 @@ public final class Restore {
     /** How many entries are applied in one transaction. */
     private static final int MAX_ENTRIES_PER_TRANSACTION = 1000;
 
+    /** The entries of a transaction are decoded together, which takes at least their size in memory again. */
+    private static final int MAX_BYTES_PER_TRANSACTION = 2 << 20;
+
     private record Start(Branch branch, CopyName copy) {}
 
     private final Place place;
@@ -174,12 +177,18 @@ public final class Restore {
     }
 
     private static void apply(List<Entry> entries, DetachedState state, LongConsumer applied) throws IOException {
-        for (int from = 0; from < entries.size(); from += MAX_ENTRIES_PER_TRANSACTION) {
-            List<Entry> some = entries.subList(from, Math.min(entries.size(), from + MAX_ENTRIES_PER_TRANSACTION));
-            state.apply(some.stream()
-                    .map(entry -> CommittedEntry.of(entry, entry.type() != EntryType.NORMAL))
-                    .toList());
-            applied.accept(some.get(some.size() - 1).index());
+        for (int next = 0; next < entries.size(); ) {
+            List<CommittedEntry> batch = new ArrayList<>();
+            long bytes = 0;
+            while (next < entries.size()
+                    && batch.size() < MAX_ENTRIES_PER_TRANSACTION
+                    && bytes < MAX_BYTES_PER_TRANSACTION) {
+                Entry entry = entries.get(next++);
+                batch.add(CommittedEntry.of(entry, entry.type() != EntryType.NORMAL));
+                bytes += entry.data().length;
+            }
+            state.apply(batch);
+            applied.accept(entries.get(next - 1).index());
         }
     }
 

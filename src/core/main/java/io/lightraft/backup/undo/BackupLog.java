@@ -55,6 +55,7 @@ public final class BackupLog {
 
     CommittedEntry entry(long index) throws IOException {
         if (current == null || index < current.first() || index > current.last()) {
+            current = null; // frees its memory for the next
             current = byLastIndex.tailMap(index, true).values().stream()
                     .filter(name -> name.covers(index))
                     .findFirst()
@@ -117,6 +118,7 @@ public final class BackupLog {
 
     /** Restores a state into a file, replacing it. */
     void restore(Target target, Path file) throws IOException {
+        current = null; // the restore needs the memory
         DatabaseCopies.delete(file);
         remarks.addAll(new Restore(place, BackupOrigin.here("", ""), progress)
                 .run(branch.id(), target, file)

@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +71,48 @@ class UndoCommandTests {
 
         assertThat(run("backups", "--search", "x", "--since", "lately")).isEqualTo(1);
         assertThat(errors.toString(UTF_8)).contains("--since lately");
+    }
+
+    @Test
+    void searchCountsRowsFromTheOldestCopyOn() {
+        assertThat(run("backups", "--search", "customer", "--since", "3h")).isZero();
+
+        assertThat(out.toString(UTF_8)).contains("?  INSERT INTO customer VALUES('ann')", "2 rows  DELETE");
+    }
+
+    @Test
+    @Tag("thorough")
+    void undoRunsInAHeapThatIsSmallerThanTheLog(@TempDir Path other) throws Exception {
+        long deleted;
+        try (SavedCluster cluster = new SavedCluster(other)) {
+            cluster.write("CREATE TABLE t(v)");
+            cluster.save();
+            for (int i = 0; i < 70; i++) {
+                cluster.write(IntStream.range(0, 8)
+                        .mapToObj(row -> "INSERT INTO t VALUES('" + "x".repeat(100_000) + "')")
+                        .toArray(String[]::new));
+            }
+            deleted = cluster.write("DELETE FROM t");
+            cluster.save();
+        }
+        Path script = other.resolve("undo.sql");
+        Process undo = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx48m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "io.lightraft.Lightraft",
+                        "undo",
+                        other.resolve("backup").toString(),
+                        "" + deleted)
+                .redirectOutput(script.toFile())
+                .start();
+
+        assertThat(new String(undo.getErrorStream().readAllBytes(), UTF_8)).contains("560 rows to restore");
+        assertThat(undo.waitFor()).isZero();
+        assertThat(script.toFile().length()).isGreaterThan(48 << 20);
     }
 
     @Test
