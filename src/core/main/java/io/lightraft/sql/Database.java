@@ -19,6 +19,7 @@ import io.lightraft.sql.feed.read.Claims;
 import io.lightraft.sql.plan.ParsedRequest;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.QueuedStatement;
+import io.lightraft.sql.plan.RequestKey;
 import io.lightraft.sql.plan.Situation;
 import io.lightraft.sql.plan.StatementPlan;
 import io.lightraft.sql.transaction.TransactionClient;

@@ -3,6 +3,7 @@ package io.lightraft.sql;
 import io.lightraft.common.DurationStats;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.api.UserLimits;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.latency.Latencies;
 import io.lightraft.sql.latency.SlowStatements;

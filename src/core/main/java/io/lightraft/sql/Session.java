@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.api.UserLimits;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
@@ -11,6 +12,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.feed.read.FeedClient;
 import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.RequestKey;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.transaction.TransactionClient;

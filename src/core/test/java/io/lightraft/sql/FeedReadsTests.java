@@ -8,6 +8,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.api.UserLimits;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;

@@ -7,6 +7,7 @@ import io.lightraft.sql.RequestLog.Outcome;
 import io.lightraft.sql.RequestLog.Purpose;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.api.UserLimits;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.api.UserLimits;
 import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.lightraft.server.access;
 
 import io.lightraft.sql.Session;
-import io.lightraft.sql.UserLimits;
+import io.lightraft.sql.api.UserLimits;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.lightraft.server.access;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.UserLimits;
 import io.lightraft.sql.api.Registrar;
+import io.lightraft.sql.api.UserLimits;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Clock;

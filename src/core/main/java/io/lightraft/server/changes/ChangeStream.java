@@ -91,7 +91,7 @@ final class ChangeStream {
         return changes.size();
     }
 
-    /** Reports progress, and returns whether the stream goes on. */
+    /** Reports progress, and returns whether the stream continues. */
     private boolean heartbeat() throws IOException {
         sendProgress();
         if (reader.isStopping()) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.access.Users.Limits;
-import io.lightraft.sql.UserLimits;
+import io.lightraft.sql.api.UserLimits;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.lightraft.sql;
+package io.lightraft.sql.api;
 
 import io.lightraft.node.api.ReplicaException;
 import java.time.Duration;
@@ -16,12 +16,12 @@ public record UserLimits(String user, int workMs, int statements, AtomicInteger 
     public static final UserLimits NONE = new UserLimits("", 0, 0, new AtomicInteger());
 
     /** Returns how long a statement may run: the usual time, or the user's limit if that is shorter. */
-    Duration work(Duration usual) {
+    public Duration work(Duration usual) {
         return workMs == 0 || usual.toMillis() < workMs ? usual : Duration.ofMillis(workMs);
     }
 
     /** Adds the user's time limit, if there is one, to a timeout message. */
-    String explain(String timedOut) {
+    public String explain(String timedOut) {
         return workMs == 0
                 ? timedOut
                 : timedOut + "; the time limit of user " + user + " is " + workMs + " ms per statement (workMs)";
@@ -32,7 +32,7 @@ public record UserLimits(String user, int workMs, int statements, AtomicInteger 
      *
      * @throws ReplicaException.Busy if the user already runs as many statements as allowed
      */
-    void begin() {
+    public void begin() {
         if (statements > 0 && running.incrementAndGet() > statements) {
             end();
             throw new ReplicaException.Busy(user + " has reached the limit of " + statements
@@ -42,13 +42,13 @@ public record UserLimits(String user, int workMs, int statements, AtomicInteger 
     }
 
     /** Counts a statement again that has paused with {@link #end}. */
-    void resume() {
+    public void resume() {
         if (statements > 0) {
             running.incrementAndGet();
         }
     }
 
-    void end() {
+    public void end() {
         if (statements > 0) {
             running.decrementAndGet();
         }

@@ -1,24 +1,23 @@
-package io.lightraft.sql;
+package io.lightraft.sql.plan;
 
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
-import io.lightraft.sql.plan.StatementPlan;
 
 /**
  * The idempotency key of a session's current request. It belongs to the request's first write or COMMIT, which is done
  * once however often it is sent. Any further one is refused, as it would be done again. Confined to the request.
  */
-final class RequestKey {
+public final class RequestKey {
 
     private final String text;
     private boolean taken;
 
-    RequestKey(String text) {
+    public RequestKey(String text) {
         this.text = text;
     }
 
     /** Takes the key for a COMMIT. */
-    String take() {
+    public String take() {
         if (taken) {
             throw StatementPlan.notOneWrite();
         }
@@ -27,7 +26,7 @@ final class RequestKey {
     }
 
     /** Takes the key for a write outside of a transaction. */
-    WriteOptions take(boolean atomic, ReadOptions options) {
+    public WriteOptions take(boolean atomic, ReadOptions options) {
         return new WriteOptions(atomic, options.timeout(), options.endsWork(), take());
     }
 }
