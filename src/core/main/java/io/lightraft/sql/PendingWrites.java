@@ -111,7 +111,7 @@ final class PendingWrites {
 
     /** Returns null for a command that is too large to look at. */
     private static @Nullable Command assemble(Command.Assembled whole, JdbcTemplate jdbc) throws IOException {
-        Supplier<InputStream> parts = CommandParts.read(jdbc, whole);
+        Supplier<InputStream> parts = CommandParts.read(() -> jdbc, whole);
         try (InputStream start = parts.get()) {
             byte[] head = start.readNBytes(2);
             boolean affordable = CommandCodec.isStreamed(head) || whole.parts() <= MAX_PARTS_OF_WRITE;

@@ -147,7 +147,7 @@ record EntryRunner(OpenDatabase database) {
             return work;
         }
         Command command =
-                CommandCodec.decode(CommandParts.read(database.writer().jdbc(), whole));
+                CommandCodec.decode(CommandParts.read(() -> database.writer().jdbc(), whole));
         return new DecodedEntry(work.entry(), command, whole);
     }
 

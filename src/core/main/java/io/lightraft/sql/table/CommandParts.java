@@ -104,16 +104,19 @@ public final class CommandParts {
 
     /**
      * Supplies a stream of a command's parts in order, each time from the start. Only one part is in memory at once.
+     *
+     * @param jdbc is asked each time, since the writer may be reopened between two attempts to apply the command
      */
-    public static Supplier<InputStream> read(JdbcTemplate jdbc, Command.Assembled whole) {
+    public static Supplier<InputStream> read(Supplier<JdbcTemplate> jdbc, Command.Assembled whole) {
         return () -> new SequenceInputStream(Collections.enumeration(new AbstractList<InputStream>() {
             @Override
             public InputStream get(int number) {
-                return new ByteArrayInputStream(jdbc.queryForObject(
-                        "SELECT bytes FROM _lightraft_parts WHERE command = ? AND number = ?",
-                        byte[].class,
-                        whole.command().toString(),
-                        number));
+                return new ByteArrayInputStream(jdbc.get()
+                        .queryForObject(
+                                "SELECT bytes FROM _lightraft_parts WHERE command = ? AND number = ?",
+                                byte[].class,
+                                whole.command().toString(),
+                                number));
             }
 
             @Override

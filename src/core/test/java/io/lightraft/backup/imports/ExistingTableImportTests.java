@@ -9,6 +9,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.apply.FeedText;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.command.Command;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Queries;
 import java.io.IOException;
@@ -122,6 +123,17 @@ class ExistingTableImportTests extends ImportTestBase {
         String good = IntStream.rangeClosed(1, 5_010).mapToObj(i -> i + ",1\n").collect(Collectors.joining());
 
         assertRefused("a,b\n\n" + good + badRow + "\n-1,1\n", "line 5013:", message);
+
+        assertThat(rows()).isEmpty();
+    }
+
+    @Test
+    void aViolationNamesItsLineInAnImportOfSeveralLogEntries() {
+        sql.run("CREATE TABLE t(a UNIQUE, b)");
+        byte[] noise = new byte[Command.PART_BYTES + 100_000];
+        new Random(1).nextBytes(noise);
+
+        assertRefused("a,b\n1,x" + HexFormat.of().formatHex(noise) + "\n1,y\n", "line 3:", "UNIQUE");
 
         assertThat(rows()).isEmpty();
     }
