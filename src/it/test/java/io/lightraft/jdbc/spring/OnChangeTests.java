@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -67,6 +68,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.client.RestClient;
 
 /** Applications with {@link OnChange} methods. Each has a pool of one connection, which its listeners must not keep. */
 @Timeout(60)
@@ -519,6 +521,30 @@ class OnChangeTests {
                 .run(context -> assertThat(context.getStartupFailure())
                         .cause()
                         .hasMessageContainingAll(listener.getSimpleName() + ".on", phrase));
+    }
+
+    @Test
+    void theRoleReadIsEnoughForAnUnnamedListenerOfAWatchedTable(@TempDir Path directory) throws Exception {
+        Path password = Files.writeString(directory.resolve("password"), "secret-of-admin");
+        try (OneNode locked = new OneNode(directory, "adminPasswordFile = '" + password + "'", "")) {
+            JdbcTemplate admin = new JdbcTemplate(new DriverManagerDataSource(locked.url, "admin", "secret-of-admin"));
+            admin.execute("CREATE TABLE " + table + "(id INTEGER PRIMARY KEY, v)");
+            RestClient.create(locked.url.replace("jdbc:lightraft", "http"))
+                    .post()
+                    .uri("admin/users")
+                    .headers(headers -> headers.setBasicAuth("admin", "secret-of-admin"))
+                    .body(Map.of("name", "ann", "role", "read", "password", "correct horse"))
+                    .retrieve()
+                    .toBodilessEntity();
+            ApplicationContextRunner reader = withoutDataSource(Cache.class)
+                    .withBean(DataSource.class, () -> new DriverManagerDataSource(locked.url, "ann", "correct horse"));
+
+            reader.run(context -> assertThat(context.getStartupFailure())
+                    .cause()
+                    .hasMessageContainingAll("role write", "PRAGMA watch"));
+            admin.execute("PRAGMA watch=" + table);
+            reader.run(context -> assertThat(context).hasNotFailed());
+        }
     }
 
     @Test

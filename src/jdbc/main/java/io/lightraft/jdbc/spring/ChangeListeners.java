@@ -83,6 +83,10 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
             return ". Upgrade all nodes before you deploy listeners. With the starter, new rules then wait for"
                     + " lightraft.upgrade-after, a week by default; lightraft.upgrade-after=0 ends the wait";
         }
+        if (reason.contains("may only read")) {
+            return ". Watching a table and consumer names need the role write. For a listener without a name, it is"
+                    + " enough that another user runs PRAGMA watch for its tables";
+        }
         return reason.contains("no such table")
                 ? ". Check the name in @OnChange, or create the table in a migration"
                 : "";
