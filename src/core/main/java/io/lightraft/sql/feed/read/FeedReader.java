@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -153,7 +154,9 @@ public final class FeedReader implements AutoCloseable {
 
     /** Reads the consumer's stored position again, for {@link #progress} too. Null if it has none. */
     public @Nullable Position refreshStored() {
-        stored = feed.database.read(timeout, connection -> FeedPages.stored(connection, query.consumer()));
+        stored = feed.database
+                .read(timeout, connection -> Optional.ofNullable(FeedPages.stored(connection, query.consumer())))
+                .orElse(null);
         return stored;
     }
 
