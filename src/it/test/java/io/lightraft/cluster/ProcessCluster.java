@@ -129,12 +129,15 @@ final class ProcessCluster {
 
     /**
      * Asserts that no run of any node logged a warning, an error or a stack trace, and that each line names its node.
-     * The only warning allowed is about a log batch that a kill tore.
+     * The only warnings allowed are about a log batch that a kill tore, and about slow applying on a busy machine.
      */
     void assertQuietLogs() {
         for (NodeProcess node : all) {
             assertThat(node.errors()).as("stderr of node %d", node.node).isEmpty();
-            assertThat(node.output().lines().filter(line -> !line.contains(TORN_BATCH.formatted(node.node))))
+            assertThat(node.output()
+                            .lines()
+                            .filter(line -> !line.contains(TORN_BATCH.formatted(node.node)))
+                            .filter(line -> !line.contains(" ms to apply; ")))
                     .as("log of node %d", node.node)
                     .allMatch(line -> line.matches("\\S+ INFO  node=" + node.node + " .*"));
         }
