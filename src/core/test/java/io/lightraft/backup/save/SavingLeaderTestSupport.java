@@ -12,6 +12,7 @@ import io.lightraft.backup.store.api.PlaceSettings;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.connection.ClusterLimits;
 import java.io.IOException;
@@ -28,22 +29,26 @@ abstract class SavingLeaderTestSupport {
 
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    static final ReplicaStatus ALONE = new ReplicaStatus(
-            NodeId.of(0),
-            NodeRole.LEADER,
-            1,
-            NodeId.of(0),
-            1,
-            1,
-            1,
-            1,
-            1,
-            true,
-            null,
-            null,
-            null,
-            ReplicaStatus.Counts.NONE,
-            List.of());
+    static final ReplicaStatus ALONE = leading(List.of());
+
+    static ReplicaStatus leading(List<MemberStatus> members) {
+        return new ReplicaStatus(
+                NodeId.of(0),
+                NodeRole.LEADER,
+                1,
+                NodeId.of(0),
+                1,
+                1,
+                1,
+                1,
+                1,
+                true,
+                null,
+                null,
+                null,
+                ReplicaStatus.Counts.NONE,
+                members);
+    }
 
     @TempDir
     Path directory;

@@ -10,7 +10,6 @@ import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.restore.Target;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
-import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import java.io.IOException;
@@ -268,22 +267,7 @@ class SavingLeaderTests extends SavingLeaderTestSupport {
     void aFollowerThatFallsSilentDuringACopyIsGivenUpAndAnotherNodeIsAsked() {
         List<MemberStatus> follower =
                 List.of(new MemberStatus(new Member(NodeId.of(1), "a:1", "a:2", "a:3"), true, false, 1L, 0L, true));
-        ReplicaStatus two = new ReplicaStatus(
-                NodeId.of(0),
-                NodeRole.LEADER,
-                1,
-                NodeId.of(0),
-                1,
-                1,
-                1,
-                1,
-                1,
-                true,
-                null,
-                null,
-                null,
-                ReplicaStatus.Counts.NONE,
-                follower);
+        ReplicaStatus two = leading(follower);
         Runnable tenSeconds = () -> {
             cluster.now = cluster.now.plusSeconds(10);
             leader.saveAndCopy(cluster.now, cluster.appliedIndex(), two, copies.takeReport());
