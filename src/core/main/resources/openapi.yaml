@@ -135,7 +135,7 @@ paths:
         - name: Last-Event-ID
           in: header
           schema: { type: string }
-          description: A position that takes the place of after.
+          description: The position to resume from. Overrides the parameter after.
         - name: tables
           in: query
           schema: { type: string }
@@ -152,15 +152,15 @@ paths:
         - name: consumer
           in: query
           schema: { type: string }
-          description: Starts at this consumer's stored position, and claims its name. Requires the role write.
+          description: Starts at this consumer's stored position, and reserves the consumer name for this reader. Requires the role write.
         - name: holder
           in: query
           schema: { type: string }
-          description: A random id under which the claim outlives this request.
+          description: A random id of this reader, which keeps the consumer name reserved between requests.
         - name: release
           in: query
           schema: { type: boolean }
-          description: Ends the holder's claim instead of reading.
+          description: Releases the consumer name that holder has reserved, instead of reading.
       responses:
         "200":
           description: "One object per line, or per event with Accept: text/event-stream."
@@ -259,15 +259,15 @@ paths:
       description: All rows are imported, or none. The body may be compressed with gzip. See docs/import.md.
       parameters:
         - { name: table, in: query, schema: { type: string }, example: imported, description: The table. }
-        - { name: name, in: query, schema: { type: string }, description: "The file's name, for want of a table." }
+        - { name: name, in: query, schema: { type: string }, description: "The file's name, from which the table's name is derived if table is omitted." }
         - { name: format, in: query, schema: { type: string, enum: [csv, tsv, json, ndjson, sqlite] } }
         - { name: encoding, in: query, schema: { type: string } }
-        - { name: delimiter, in: query, schema: { type: string }, description: "One character, or tab." }
-        - { name: quote, in: query, schema: { type: string }, description: "One character, or none." }
+        - { name: delimiter, in: query, schema: { type: string }, description: "The field delimiter: one character, or tab." }
+        - { name: quote, in: query, schema: { type: string }, description: "The quote character, or none." }
         - { name: skip, in: query, schema: { type: integer }, description: Lines to skip at the start. }
         - { name: header, in: query, schema: { type: string, enum: ["true", "false", match] } }
         - { name: decimal, in: query, schema: { type: string, enum: [point, comma] } }
-        - { name: "null", in: query, schema: { type: string }, description: The text that stands for NULL. }
+        - { name: "null", in: query, schema: { type: string }, description: The text that means NULL. }
         - { name: text, in: query, schema: { type: string }, description: "Columns to keep as text, or *." }
         - { name: key, in: query, schema: { type: string }, description: The JSON key that holds the rows. }
         - { name: ignore-unknown, in: query, schema: { type: boolean }, allowEmptyValue: true }
@@ -275,7 +275,7 @@ paths:
           in: query
           schema: { type: boolean }
           allowEmptyValue: true
-          description: Send lines of progress first. After such a line, an error has the status 200.
+          description: Stream progress lines before the result. An error after the first of them comes with status 200.
         - $ref: "#/components/parameters/timeout"
       requestBody:
         required: true
@@ -387,7 +387,7 @@ paths:
         - $ref: "#/components/parameters/adminTimeout"
       responses:
         "200":
-          description: The consumer as it was.
+          description: The removed consumer.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Consumer" }
@@ -569,7 +569,7 @@ paths:
               properties:
                 name: { type: string }
                 role: { $ref: "#/components/schemas/Role" }
-                password: { type: string, description: Unchanged if omitted. The same goes for the limits. }
+                password: { type: string, description: Unchanged if omitted. So are workMs and statements. }
                 workMs: { type: integer, minimum: 0, description: How long a statement may run; 0 for the cluster's limit. }
                 statements: { type: integer, minimum: 0, description: Maximum concurrent statements per node; 0 for no limit. }
             example: { name: ann, role: admin, password: correct horse }
@@ -642,7 +642,7 @@ paths:
       tags: [Cluster]
       operationId: skip
       summary: Cancels the entry that this node is applying or is stuck at, and records it as a failed write on all nodes.
-      description: Writes that only the missing members acknowledged are lost. The node's impediment says when this is needed, and which body to send.
+      description: Writes that only the missing members acknowledged are lost. The field impediment in GET /actuator/raft says when this is needed, and which body to send.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
       requestBody:
@@ -812,7 +812,7 @@ paths:
           in: query
           schema: { type: boolean }
           allowEmptyValue: true
-          description: The learners, too.
+          description: Include learners.
         - name: ver
           in: query
           schema: { type: string }
@@ -888,7 +888,7 @@ components:
       in: query
       schema: { type: boolean }
       allowEmptyValue: true
-      description: Rows as objects.
+      description: Returns rows as objects instead of arrays.
     qualify_columns:
       name: qualify_columns
       in: query
@@ -906,7 +906,7 @@ components:
       in: query
       schema: { type: boolean }
       allowEmptyValue: true
-      description: Indented.
+      description: Indents the JSON.
     excel:
       name: excel
       in: query
@@ -929,7 +929,7 @@ components:
       name: separator
       in: query
       schema: { type: string, enum: [",", ";", "|", "\t"] }
-      description: Between the columns of CSV.
+      description: The CSV column separator.
     idempotencyKey:
       name: Idempotency-Key
       in: header
@@ -1077,7 +1077,7 @@ components:
           schema:
             type: object
             properties:
-              cluster: { type: string, description: Its name. }
+              cluster: { type: string, description: The cluster's name. }
               nodeId: { type: integer, description: The node that answered. }
               time: { type: integer, format: int64, description: "That node's time, in milliseconds since 1970." }
               state:
@@ -1099,7 +1099,7 @@ components:
                     rpcAddress: { type: string }
                     httpAddress: { type: string }
                     connected: { type: boolean, description: Whether the node that was asked is connected to it. }
-                    behind: { type: integer, format: int64, description: How many entries it has been behind for more than a second. }
+                    behind: { type: integer, format: int64, description: The node's lag in log entries. Only lag that lasts over a second counts. }
                     report: { $ref: "#/components/schemas/NodeReport" }
     SlowStatements:
       description: Grouped by node, newest first.
@@ -1121,7 +1121,7 @@ components:
                       items:
                         type: object
                         properties:
-                          sql: { type: string, description: With a question mark for each constant. }
+                          sql: { type: string, description: The SQL with each constant replaced by a question mark. }
                           whole: { type: boolean, description: False if the statement was truncated. }
                           together: { type: integer, description: The number of statements in its request. }
                           count: { type: integer, format: int64 }
@@ -1157,15 +1157,15 @@ components:
                   count: { type: integer, format: int64 }
                   statements:
                     type: array
-                    description: The 100 that conflicted most recently, most frequent first.
+                    description: The 100 statements that conflicted most recently, most frequent first.
                     items:
                       type: object
                       properties:
                         id: { type: string, description: The label of this statement in the metrics. }
-                        sql: { type: string, description: Empty if no single statement caused the conflicts. }
+                        sql: { type: string, description: The conflicting statement. Empty if no single statement caused the conflicts. }
                         cause: { type: string }
                         count: { type: integer, format: int64 }
-                        lastMillis: { type: integer, format: int64, description: "The time of the last one, since 1970." }
+                        lastMillis: { type: integer, format: int64, description: "The time of the last conflict, in milliseconds since 1970." }
               groups:
                 type: object
                 description: The groups in which concurrent transactions were committed.
@@ -1245,9 +1245,9 @@ components:
       type: object
       properties:
         position: { type: [string, "null"], description: Where to resume. Null for the rows of a snapshot. }
-        index: { type: [integer, "null"], description: The log entry. }
+        index: { type: [integer, "null"], description: The index of the change's log entry. }
         time: { type: string, format: date-time }
-        last: { type: boolean, description: Whether the transaction ends here. }
+        last: { type: boolean, description: Whether this is the last change of its transaction. }
         table: { type: string }
         op: { type: string, enum: [c, u, d, r, schema, reset, position, standby, released, error] }
         key: { type: [array, "null"], items: { type: string }, description: The names of the key columns. }
@@ -1262,9 +1262,9 @@ components:
         name: { type: string }
         position: { type: string }
         storedAt: { type: string, format: date-time }
-        lag: { type: integer, description: "How many changes follow its position, of any table." }
-        lagSeconds: { type: number, description: The age of the first of them. }
-        lost: { type: boolean, description: Whether its position is no longer available. }
+        lag: { type: integer, description: "The number of changes that the consumer has not processed yet, in all watched tables." }
+        lagSeconds: { type: number, description: The age of the oldest change that the consumer has not processed yet. }
+        lost: { type: boolean, description: Whether changes were deleted from the feed before the consumer read them. }
     Results:
       type: object
       required: [results]
@@ -1304,7 +1304,7 @@ components:
       properties:
         nodeId: { $ref: "#/components/schemas/NodeId" }
         version: { type: string }
-        role: { type: string, description: In Raft, as LEADER or FOLLOWER. }
+        role: { type: string, description: The node's Raft role. For example LEADER or FOLLOWER. }
         term: { type: integer, format: int64 }
         leaderId: { type: integer }
         commitIndex: { type: integer, format: int64 }
@@ -1313,7 +1313,7 @@ components:
         health: { type: string, enum: [UP, OUT_OF_SERVICE, DOWN] }
         problems: { type: array, items: { type: string } }
         writesPerSecond: { type: number, description: Writes of this node's clients. Present after a second of polling. }
-        slowestWritesMillis: { type: number, description: The 99th percentile of their latency. }
+        slowestWritesMillis: { type: number, description: The 99th percentile latency of this node's writes. }
         diskBytes: { type: integer, format: int64 }
         diskFreeBytes: { type: integer, format: int64 }
         databaseBytes: { type: integer, format: int64 }
@@ -1328,7 +1328,7 @@ components:
         nodeId: { $ref: "#/components/schemas/NodeId" }
         mode: { type: string, enum: [DEFAULT, CONCURRENT] }
         state: { type: string, enum: [IDLE, RUNNING, WAITING, COMMITTING] }
-        firstStatement: { type: string, description: Empty if there was none after BEGIN yet. }
+        firstStatement: { type: string, description: The first statement after BEGIN. Empty if there is none yet. }
         ageMillis: { type: integer, format: int64 }
         idleMillis: { type: integer, format: int64 }
         lockMillis: { type: [integer, "null"], format: int64, description: How long it has held the write lock. }

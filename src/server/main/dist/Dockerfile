@@ -1,9 +1,9 @@
 # docker build -t lightraft .
 # docker run --read-only --tmpfs /tmp -v DIRECTORY:/data lightraft 0
 #
-# DIRECTORY has lightraft.toml, and belongs to user 10001. For clusters see helm/, kubernetes/ and compose/.
+# DIRECTORY must contain lightraft.toml, and be owned by user 10001. For clusters see helm/, kubernetes/ and compose/.
 FROM docker.io/library/eclipse-temurin:25-jre
-# For probes, and for calls of /admin from within.
+# curl is for health checks, and for calling /admin from inside the container.
 RUN apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*
 COPY bin /opt/lightraft/bin
 COPY lib /opt/lightraft/lib

@@ -11,7 +11,7 @@ const OPTIONS = {
   quote: 'one character, or none',
   skip: 'number of lines',
   encoding: 'such as windows-1250',
-  null: 'text that stands for NULL',
+  null: 'text that means NULL',
   text: 'columns to keep as text',
   key: 'JSON key that holds the rows'
 }

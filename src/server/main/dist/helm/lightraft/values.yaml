@@ -4,22 +4,22 @@
 image: lightraft:1
 imagePullSecrets: []
 
-# The name of the StatefulSet, and the start of all other names. Default: the release's name, followed by
+# The name of the StatefulSet, and the prefix of all other names. Default: the release's name, followed by
 # "-lightraft" unless it contains that.
 fullnameOverride: ""
-# Tells clusters apart that share a backup location. Default: the StatefulSet's name. It can't be changed later.
+# Distinguishes clusters that share a backup location. Default: the StatefulSet's name. It can't be changed later.
 clusterName: ""
 clusterDomain: cluster.local
 
 # Nodes that vote. Use 1, 3 or 5.
 replicas: 3
-# Further nodes that have all data, but no vote.
+# Additional nodes that have all data, but don't vote.
 readReplicas: 0
 
 # An existing Secret with the keys cluster.secret and admin.password. Default: the StatefulSet's name.
 secret: ""
 
-# Whether helm upgrade replaces the pods, with a Job that may evict them. If not, run roll.sh yourself.
+# Whether helm upgrade restarts the pods one at a time, using a Job. If not, run roll.sh yourself.
 rollOnUpgrade: true
 
 # Kubernetes doesn't let you change these after the installation.
@@ -41,7 +41,7 @@ tls:
   # Authenticates the nodes to each other, instead of cluster.secret.
   peerSecret: ""
 
-# Created or updated by each install and upgrade. Each Secret has the keys username and password.
+# Database users, created or updated by each install and upgrade. Each Secret has the keys username and password.
 #   - {secret: shop-login, role: write}
 users: []
 
@@ -58,7 +58,7 @@ backup:
   encrypt: false
   # An existing Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Not needed if the service account has a role.
   credentialsSecret: ""
-  # Allows the machine's role, from the instance metadata service.
+  # Use the machine's IAM role, from the instance metadata service.
   instanceRole: false
 
 serviceAccount:
@@ -87,7 +87,7 @@ serviceMonitor:
   interval: 30s
   labels: {}
 
-# Further keys of lightraft.toml, as in limits: {sessions: 200}.
+# Additional lightraft.toml settings, such as limits: {sessions: 200}.
 config:
   driver: {}
   http: {}

@@ -268,7 +268,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
             } catch (FailedEntryException e) {
                 if (!isStopping()) { // stopping interrupts long statements
                     log.warn(
-                            "An entry up to index {} failed; applying the entries one by one: {}",
+                            "A batch of log entries up to index {} failed; retrying them one by one: {}",
                             last,
                             e.getMessage());
                 }

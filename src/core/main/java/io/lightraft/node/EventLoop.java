@@ -142,7 +142,10 @@ final class EventLoop implements Runnable {
                 }
             }
         } catch (InvariantViolation violation) {
-            log.error("the last events of the raft loop: {}; {}", lastEvents, driven.raft);
+            log.error(
+                    "Internal Raft error; please report it with this line. Last events: {}; state: {}",
+                    lastEvents,
+                    driven.raft);
             throw violation;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -64,7 +64,7 @@ final class RulesUpgrade {
             return;
         }
         if (raises && known > inForce) {
-            log.info("All members support version {} of the rules; activating it", known);
+            log.info("All nodes are upgraded; activating version {} of the replication rules (docs/formats.md)", known);
         }
         int version = isNew ? knownToAllThatReported() : raises ? known : inForce;
         underWay = true;

@@ -78,7 +78,9 @@ record StatusView(
         int voters = membership.voters().size();
         String what = reachable <= voters / 2
                 ? "no quorum: "
-                : raft.leaderId() == 0 ? "no leader: an election is in progress, " : "no answer in time: ";
+                : raft.leaderId() == 0
+                        ? "no leader: an election is in progress, "
+                        : "the cluster did not respond in time: ";
         @Nullable String sought = describeAddressMismatch();
         return what + reachable + " of " + voters + " voters reachable" + without(blank)
                 + (sought == null ? "" : "; " + sought);

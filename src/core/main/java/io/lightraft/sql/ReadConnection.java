@@ -145,7 +145,7 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
                 connection.getDatabase().interrupt();
             }
         } catch (SQLException e) {
-            log.debug("A reader can't be interrupted", e);
+            log.debug("Failed to interrupt a read connection to SQLite", e);
         }
     }
 
@@ -425,7 +425,7 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
         try {
             close();
         } catch (SQLException e) {
-            log.debug("A reader can't be closed", e);
+            log.debug("Failed to close a read connection to SQLite", e);
         }
     }
 

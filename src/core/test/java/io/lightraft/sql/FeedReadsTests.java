@@ -311,7 +311,7 @@ class FeedReadsTests {
                         "limit=0", "limit must be",
                         "wait=-1s", "wait must be",
                         "consumer=a b", "consumer must be",
-                        "release=true", "need a consumer",
+                        "release=true", "require consumer",
                         "tables=a&tables=b", "given twice",
                         "tables=%", "invalid URL escape")
                 .forEach((arguments, phrase) -> assertThatThrownBy(() -> read(arguments))

@@ -30,7 +30,7 @@ spec:
           args:
             - |
               text() { tr -d '\r\n' <"/secrets/$1" | sed 's/[\\"]/\\&/g; s/\t/\\t/g'; }
-              # Any ready node will do. The URL has a name that a certificate must have anyway.
+              # Connect to any ready node, but use a host name in the URL that the TLS certificate covers.
               save() {
                 printf '{"name":"%s","password":"%s","role":"%s"}' "$(text "$1/username")" "$(text "$1/password")" "$2" |
                   curl -sS --fail-with-body --retry 120 --retry-delay 5 --retry-connrefused --max-time 30 \

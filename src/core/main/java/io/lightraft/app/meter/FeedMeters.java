@@ -48,19 +48,19 @@ public final class FeedMeters implements MeterBinder, AutoCloseable {
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("lightraft.changes.size", () -> bytes)
                 .baseUnit("bytes")
-                .description("Size of the change feed, as changeBytes counts it")
+                .description("Size of the change feed; changeBytes is its limit")
                 .register(registry);
         Gauge.builder("lightraft.changes.readers", this::readers)
-                .description("Streams and waiting reads of the change feed on this node")
+                .description("Clients that are streaming or waiting for changes on this node")
                 .register(registry);
         MultiGauge lag = MultiGauge.builder("lightraft.changes.consumer.lag")
-                .description("Changes after the consumer's stored position, of any table")
+                .description("Changes that the consumer has not processed yet, in all watched tables")
                 .register(registry);
         MultiGauge delay = MultiGauge.builder("lightraft.changes.consumer.lag.seconds")
-                .description("Age of the first change after the consumer's stored position")
+                .description("Age of the oldest change that the consumer has not processed yet")
                 .register(registry);
         MultiGauge lost = MultiGauge.builder("lightraft.changes.consumer.lost")
-                .description("1 if the consumer's position was trimmed, so that it has missed changes")
+                .description("1 if changes were deleted from the feed before the consumer read them")
                 .register(registry);
         Runnable update = () -> {
             read();
@@ -86,7 +86,7 @@ public final class FeedMeters implements MeterBinder, AutoCloseable {
             bytes = report.bytes();
             consumers = report.consumers().stream().collect(Collectors.toMap(Consumer::name, Function.identity()));
         } catch (ReplicaException e) {
-            log.debug("The change feed's metrics keep their values: {}", e.getMessage());
+            log.debug("Can't refresh the change feed's metrics; keeping the previous values: {}", e.getMessage());
         }
     }
 

@@ -126,8 +126,8 @@ public record Piece(BackupOrigin origin, String before, List<Entry> entries) {
                 entries.add(new Entry(term, index, type, data));
             }
             if (entries.isEmpty() || head.first() + entries.size() - 1 != head.last()) {
-                throw new IOException(
-                        "it has " + entries.size() + " log entries, but should end at index " + head.last());
+                throw new IOException("it is incomplete: it has " + entries.size()
+                        + " log entries, and its header gives the last index as " + head.last());
             }
             while (in.read() >= 0) {
                 // Read to the end, so that gzip verifies its checksum.

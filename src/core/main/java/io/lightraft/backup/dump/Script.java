@@ -78,7 +78,7 @@ final class Script {
         if (sql != null && unsaved != null && SqlText.parse(sql).kind() == SqlText.Kind.WRITE) {
             throw failure(
                     SqlErrors.REFUSED,
-                    "this write may rely on the " + unsaved + ", but a node can't write your files."
+                    "this write may depend on the skipped " + unsaved + ", but a node can't write your files."
                             + " Save the data with the backup command, and remove that line");
         }
         return sql == null ? null : unlessShadowTable(sql);

@@ -100,7 +100,8 @@ final class ColumnTypes {
         if (profile.values == 0 || reading.other != null) {
             return Decision.text(whyText(column, profile, reading));
         } else if (type == null) {
-            return Decision.text(column + " is text: it has fractions, and integers too long for a REAL.");
+            return Decision.text(
+                    column + " was imported as text: it mixes decimals with integers too long for a REAL.");
         }
         Sample doubtful = options.decimal() == null ? doubtful(profile, style) : null;
         boolean mayBeCode = options.decimal() == null && !reading.hasFractions;

@@ -121,7 +121,7 @@ record CsvLayout(Dialect dialect, int skippedLines, List<Fields> sample) {
         }
         if (rival != null) {
             throw new ImportException("the delimiter is ambiguous: both '" + best + "' and '" + rival
-                    + "' divide the lines evenly. Name it with --delimiter");
+                    + "' give the same number of fields on each line. Choose one with --delimiter");
         }
         return best;
     }

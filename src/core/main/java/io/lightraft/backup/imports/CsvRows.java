@@ -64,7 +64,7 @@ final class CsvRows implements RowSource {
         }
         throw new ImportException(
                 first.line,
-                "the row names no column of table " + ImportException.shown(existing.name())
+                "the header row matches no column of table " + ImportException.shown(existing.name())
                         + " (" + String.join(", ", existing.insertableNames())
                         + "). If it is data, use --no-header. If the"
                         + " header is further down, use --skip LINES. To fill the columns in order whatever their names, use"

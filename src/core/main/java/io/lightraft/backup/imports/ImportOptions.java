@@ -70,7 +70,7 @@ public record ImportOptions(
                 ? NO_QUOTE
                 : Objects.requireNonNullElse(character(given, "quote"), '"');
         if (delimiter != null && delimiter == quote) {
-            throw invalid("delimiter", delimiter.toString(), "another character than the quote");
+            throw invalid("delimiter", delimiter.toString(), "a character other than the quote");
         }
         return new ImportOptions(
                 Objects.requireNonNullElse(given.apply("name"), ""),

@@ -121,9 +121,9 @@ final class SqliteImport {
                         && WITHOUT_OWN_ROWS.matcher(definition.sql).find()) {
             return;
         } else if (definition.isVirtual && NOT_COPYABLE.matcher(definition.sql).find()) {
-            throw new ImportException(
-                    "the full-text table " + shown(name) + " can't be copied, as it has no"
-                            + " content or a languageid. Import the other tables with --table NAME, or use load for the whole file");
+            throw new ImportException("the full-text table " + shown(name)
+                    + " can't be copied, because it stores no content or uses the languageid option."
+                    + " Import the other tables with --table NAME, or use load for the whole file");
         }
         List<ImportResult.Column> columns = columns(source, name);
         List<String> names =

@@ -191,7 +191,8 @@ final class TableImport {
             name = wanted + "_" + number;
         }
         if (!name.equals(wanted)) {
-            plan.notes.add("the file names the column " + shown(wanted) + " again; that one is " + shown(name) + ".");
+            plan.notes.add("the header repeats the column " + shown(wanted) + "; the duplicate was renamed to "
+                    + shown(name) + ".");
         }
         return name;
     }
@@ -224,7 +225,7 @@ final class TableImport {
                     + ". The table's columns are: " + String.join(", ", existing.insertableNames())
                     + ". Use --ignore-unknown to leave it out, or --table NAME for a new table");
         } else if (field.target != null && field.target.generated()) {
-            plan.notes.add("column " + shown(given) + " was left out, as the table generates it.");
+            plan.notes.add("column " + shown(given) + " was skipped, because it is a generated column.");
             return false;
         } else if (field.target != null && field.target.convertsToInteger() && field.profile.oversized != null) {
             throw new ImportException("column " + shown(given) + " is " + field.target.type() + ", and would round an"

@@ -115,7 +115,7 @@ public final class Restore {
 
     /** Repeats the restore with which a cluster began. */
     private Copy follow(CopyLink link, Path file) throws IOException {
-        String what = "the cluster was restored from " + link.parent() + ", and repeating that restore ";
+        String what = "the cluster was restored from " + link.parent() + ", and restoring that earlier backup ";
         try {
             Restore parent = new Restore(place, here, progress);
             remarks.addAll(parent.run(link.parent(), Target.index(link.index() - 1), file)

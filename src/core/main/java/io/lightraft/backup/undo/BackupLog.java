@@ -70,7 +70,7 @@ public final class BackupLog {
         return new IOException("entry " + index + " is not in the backup"
                 + (index > branch.lastIndex()
                         ? ", which ends at index " + branch.lastIndex()
-                                + ". A write takes up to intervalSeconds to get there; retry then"
+                                + ". New writes take up to intervalSeconds to be backed up; retry later"
                         : ". Run the backups command to see which entries it has"));
     }
 

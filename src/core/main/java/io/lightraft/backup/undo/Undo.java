@@ -69,7 +69,9 @@ public final class Undo {
             Outcome outcome = restoreStates(entry, statements);
             if (outcome == Outcome.TOO_HEAVY && statement == WHOLE_ENTRY) {
                 entry = findRerun(entry);
-                log.remarks().add("Entry " + index + " was too heavy, and ran again as entry " + entry.index() + ".");
+                log.remarks()
+                        .add("Entry " + index + " exceeded the work limit (steps), and was rerun as entry "
+                                + entry.index() + ".");
                 statements = new Statements(statement);
                 outcome = restoreStates(entry, statements);
             }
@@ -126,7 +128,7 @@ public final class Undo {
 
     private static IOException nothingChanged(long index, Outcome outcome) {
         String reason = switch (outcome) {
-            case TOO_HEAVY -> ": it was too heavy, and may have run again as a later entry";
+            case TOO_HEAVY -> ": it exceeded the work limit (steps), and may have been rerun as a later entry";
             case REPEATED -> ": it repeats an earlier write with the same idempotency key";
             case ROLLED_BACK -> ": it failed and was rolled back";
             case APPLIED, LOADED -> " that can be undone";

@@ -159,7 +159,7 @@ final class UndoPlan {
                 && !(later.hasRows()
                         && hasSameKey(table, later)
                         && later.storedColumns().equals(table.storedColumns()))) {
-            throw unsupported(table.name(), "got different columns in that entry");
+            throw unsupported(table.name(), "had its columns changed by that entry");
         }
         TableDiff diff = new TableDiff(connection, table, before.tables().containsKey(id), later != null);
         if (diff.size() == 0) {

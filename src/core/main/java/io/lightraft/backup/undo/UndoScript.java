@@ -70,7 +70,7 @@ final class UndoScript {
         for (ChangedTable table : plan.changed.values()) {
             copyRows(table);
         }
-        section("Triggers are removed until the end: what they did is among the rows above.");
+        section("Triggers are dropped here and recreated at the end. The rows above include their effects.");
         List<Definition> triggers = plan.now.definitions().values().stream()
                 .filter(each ->
                         each.isTrigger() && plan.changed.containsKey(each.table()) && !plan.toDrop.contains(each))
@@ -81,7 +81,7 @@ final class UndoScript {
             statement("DROP " + each.type().toUpperCase(Locale.ROOT) + " IF EXISTS main." + Token.quoted(each.name()));
         }
         create(plan.toCreate.stream().filter(Definition::isTable).toList());
-        section("Find the rows that later writes keep from being reversed.");
+        section("Find the rows that can't be reversed because of later writes.");
         for (String check : ConflictChecks.of(plan)) {
             statement(check);
         }

@@ -319,7 +319,7 @@ public final class ClusterBootstrap {
         }
         if (unknownNode != 0 && !others.containsValue(Standing.FORMED)) {
             return node + " has no data and will not form a new cluster, because node " + NodeId.ofRaftId(unknownNode)
-                    + " of an existing cluster knows it. List that node in "
+                    + " of an existing cluster has it as a member. List that node in "
                     + config.howTo().nodesSetting()
                     + ", and restart this node";
         }

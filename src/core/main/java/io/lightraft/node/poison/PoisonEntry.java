@@ -278,8 +278,8 @@ public final class PoisonEntry {
         return unnamed.isEmpty()
                 ? null
                 : names(unnamed)
-                        + " did not report whether it applied the entry. Start it, or name it as missing too:"
-                        + " writes that only it has acknowledged are then lost.";
+                        + " did not report whether it applied the entry. Start it. If it is permanently lost,"
+                        + " add it to \"missing\" in the request; writes that only it has acknowledged are then lost.";
     }
 
     /** Fails the operators' waiting requests, because the node stops. */

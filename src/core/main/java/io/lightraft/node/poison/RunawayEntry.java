@@ -206,8 +206,10 @@ public final class RunawayEntry {
         }
         return unnamed.isEmpty()
                 ? null
-                : NodeId.namesOfRaftIds(unnamed) + " can't be reached, and may have applied the entry. Start it, or"
-                        + " name it as missing: writes that only it has acknowledged are then lost.";
+                : NodeId.namesOfRaftIds(unnamed)
+                        + " can't be reached, and may have applied the entry. Start it. If it is permanently"
+                        + " lost, add it to \"missing\" in the request; writes that only it has acknowledged"
+                        + " are then lost.";
     }
 
     /** Hands an order to {@link PoisonEntry} once the entry has stopped. Returns whether the order is dealt with. */

@@ -124,7 +124,10 @@ public final class ClusterAdmin {
                 boolean moved = String.valueOf(e.getMessage()).contains("position has moved");
                 if (!moved || deadline.hasPassed()) {
                     throw new ReplicaException.Rejected(
-                            moved ? "the consumer keeps moving. Stop it, then retry." : String.valueOf(e.getMessage()));
+                            moved
+                                    ? "the consumer can't be removed while it is processing changes. Stop it,"
+                                            + " then retry."
+                                    : String.valueOf(e.getMessage()));
                 }
             }
         }

@@ -71,8 +71,8 @@ record OperationRoutes(ClusterAdmin admin) {
     private Object allow(AdminRequest request) {
         String index = request.path("index");
         if (!index.matches("\\d{1,18}") || !admin.allow(Long.parseLong(index), request.timeout())) {
-            throw Problem.badRequest("no statements of an entry with index " + index.replaceAll("\\W", "?")
-                    + " are refused. See GET /admin/skip.");
+            throw Problem.badRequest("nothing to allow: no statements are blocked for log entry "
+                    + index.replaceAll("\\W", "?") + ". GET /admin/skip lists the skipped entries.");
         }
         return admin.skipped();
     }

@@ -107,7 +107,8 @@ public record ChangesApi(ChangeFeed feed, Login login, ClientWatch clients, Dura
             throw new LoggedOut();
         } else if (!user.role().includes(UserRole.READ)) {
             throw new FeedException(
-                    FeedException.Reason.FORBIDDEN, user.name() + " no longer has the role read, which changes need.");
+                    FeedException.Reason.FORBIDDEN,
+                    user.name() + " no longer has the role read, which is required to read changes.");
         }
         ChangeFeed.checkRole(query, user.mayWrite());
     }

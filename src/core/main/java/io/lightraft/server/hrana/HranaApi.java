@@ -51,7 +51,7 @@ public final class HranaApi implements AutoCloseable {
         String version = HranaApi.class.getPackage().getImplementationVersion();
         HttpRequestHandler spoken = text("Hrana over HTTP, in JSON");
         HttpRequestHandler welcome =
-                text("This is a node of Lightraft: SQLite, replicated. GET /openapi.yaml describes its" + " API.\n");
+                text("This is a Lightraft node (replicated SQLite). GET /openapi.yaml describes its API.\n");
         routes = List.of(
                 new Route("/v1", UserRole.ANYBODY, spoken),
                 new Route("/v1/execute", UserRole.READ, execute),

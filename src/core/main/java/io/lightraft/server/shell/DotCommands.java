@@ -187,7 +187,7 @@ final class DotCommands {
             return;
         }
         if (words.length > 1 && level != ReadLevel.NONE) {
-            table.error("a freshness applies only to the level none. Usage: .consistency none 2s");
+            table.error("a maximum staleness can be set only for the level none. Usage: .consistency none 2s");
             return;
         }
         Duration freshness = words.length > 1 ? DurationText.parseOrSeconds(words[1]) : null;

@@ -75,7 +75,8 @@ public final class DetachedState implements AutoCloseable {
         try {
             new EntryStatements(machine).applyFirst(entry, statements);
         } catch (SQLException e) {
-            throw new IOException("entry " + entry.index() + " can't be divided there: " + SqlErrors.message(e), e);
+            throw new IOException(
+                    "entry " + entry.index() + " can't be split at that statement: " + SqlErrors.message(e), e);
         }
     }
 

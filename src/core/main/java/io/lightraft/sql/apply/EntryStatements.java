@@ -108,7 +108,7 @@ public final class EntryStatements {
         } else if (work.command() instanceof Command.Write write) {
             run(new Command.Write(write.statements().subList(0, count), write.mode(), write.session(), null), work);
         } else {
-            throw new SQLException("it is an import. Leave tables out with --except instead");
+            throw new SQLException("an import can't be undone by statement. Use --except to leave tables out");
         }
         database.writer().commit();
     }
@@ -152,7 +152,7 @@ public final class EntryStatements {
                         .ran()) {
                     return;
                 }
-                throw new SQLException("the statement can't be run apart from the rest of its entry");
+                throw new SQLException("the statement can't be replayed separately from the rest of its log entry");
             } catch (TransactionLost e) {
                 database.writer().rollback();
                 lost.put(e.statement, e.failure);

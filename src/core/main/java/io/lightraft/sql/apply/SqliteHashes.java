@@ -139,7 +139,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
         try {
             SqliteConnections.close(snapshot);
         } catch (SQLException e) {
-            log.warn("a reader of {} can't be closed: {}", database.file(), SqlErrors.message(e));
+            log.warn("Failed to close a read connection to {}: {}", database.file(), SqlErrors.message(e));
         }
         notifyAll();
     }

@@ -64,7 +64,7 @@ final class RowCapture extends Function {
         } else if (thrown instanceof Error e) {
             throw e;
         } else if (thrown != null) {
-            throw new IllegalStateException("can't capture a change", thrown);
+            throw new IllegalStateException("failed to record a changed row for the change feed", thrown);
         }
     }
 
@@ -76,7 +76,7 @@ final class RowCapture extends Function {
             }
         } catch (Throwable e) {
             fault = e;
-            error("can't capture a change");
+            error("failed to record a changed row for the change feed");
         }
     }
 

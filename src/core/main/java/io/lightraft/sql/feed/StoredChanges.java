@@ -43,7 +43,8 @@ public final class StoredChanges {
     /** Thrown for a position that was trimmed, or that this cluster never had. */
     public static final class PositionUnavailable extends RuntimeException {
         PositionUnavailable(Position position) {
-            super("position is no longer available: " + position + " was trimmed, or is from another database or"
+            super("position is no longer available: " + position
+                    + " was trimmed from the feed, or is from another database or"
                     + " from before a restore. Read the tables again, and continue from the present.");
         }
     }

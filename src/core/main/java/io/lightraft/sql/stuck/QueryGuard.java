@@ -21,8 +21,9 @@ public final class QueryGuard {
 
     public static final String TIMED_OUT = "query timeout";
 
-    private static final String TOO_MANY_STUCK = "busy: earlier queries of this kind are still running on this node and"
-            + " can't be interrupted. Retry later, or on another node.";
+    private static final String TOO_MANY_STUCK =
+            "busy: too many full-text or json_patch queries are stuck on this node and can't be interrupted."
+                    + " Retry later, or on another node.";
 
     private final SQLiteConnection connection;
     private final ClusterLimits limits;

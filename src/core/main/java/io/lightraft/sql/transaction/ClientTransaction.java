@@ -218,7 +218,7 @@ public final class ClientTransaction {
             return TransactionReply.of(
                     Status.GONE,
                     lastTerm == TransactionFates.ANY_TERM
-                            ? "the leader no longer knows the transaction"
+                            ? "the transaction is no longer open on the leader"
                             : "the leader changed");
         } else if (fate instanceof CommitFate.Undecided || fate instanceof CommitFate.Forgotten) {
             return null;

@@ -51,7 +51,8 @@ final class QueryWatch {
             return served.answer(request);
         }
         if (stuck.size() >= MAX_STUCK) {
-            served.live.close("earlier statements of this kind are still running, and can't be interrupted");
+            served.live.close(
+                    "too many full-text or json_patch statements are stuck on the leader and can't be interrupted");
         }
         try {
             return await(served, CompletableFuture.supplyAsync(() -> served.answer(request), threads));

@@ -339,7 +339,7 @@ final class RequestRunner {
             if (!live.transcript().isRepeatable()) {
                 return reply(
                         Status.NOT_DONE,
-                        "the transaction can't become concurrent: it has changed the schema, or is"
+                        "can't switch the transaction to CONCURRENT mode: it has changed the schema, or is"
                                 + " too large to replay. It keeps the write lock.",
                         List.of());
             }

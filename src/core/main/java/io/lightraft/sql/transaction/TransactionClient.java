@@ -215,7 +215,7 @@ public final class TransactionClient implements TransactionEnvironment {
                 || fates.remembersSince(key, fates.clockMillis() - TimeUnit.MINUTES.toMillis(SETTLED_MINUTES));
         return remembered
                 ? TransactionReply.ofCommit(key, results)
-                : TransactionReply.of(Status.UNKNOWN, "its record expired after too many later commits");
+                : TransactionReply.of(Status.UNKNOWN, "the cluster no longer remembers whether it was committed");
     }
 
     /** Proposes a command and returns its results, or null if it may not have been applied. */

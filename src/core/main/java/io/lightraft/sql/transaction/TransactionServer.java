@@ -174,7 +174,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         }
         ServedTransaction served = find(request.transaction());
         if (served == null && request.sequence() != 1) {
-            return TransactionReply.of(Status.NOT_KNOWN, "the leader no longer knows the transaction");
+            return TransactionReply.of(Status.NOT_KNOWN, "the transaction is no longer open on the leader");
         }
         if (served == null && !replicator.leadership().isLeader()) {
             return TransactionReply.of(Status.NOT_LEADER, "");
@@ -315,7 +315,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 String reason = fillsDisk && served.isWorking()
                         ? "it would have filled the leader's disk"
                         : served.holdsOthersUp() && gone.contains(served.origin)
-                                ? "its client's node is unreachable, and others waited to write"
+                                ? "the node that its client uses became unreachable while other writers were waiting"
                                 : served.overdue(now, limits, machine.writeGate()::isAwaited);
                 if (reason != null) {
                     served.live.close(reason);

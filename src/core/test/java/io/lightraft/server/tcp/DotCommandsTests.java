@@ -169,7 +169,7 @@ class DotCommandsTests extends ListenerTestSupport {
             assertThat(client.ask(".consistency")).isEqualTo("none 500ms\n");
             client.ask("SELECT 1");
             assertThat(client.ask(".consistency none soon")).contains("\"soon\" is not a duration");
-            assertThat(client.ask(".consistency weak 1s")).contains("only to the level none");
+            assertThat(client.ask(".consistency weak 1s")).contains("only for the level none");
             assertThat(client.ask(".consistency"))
                     .as("a mistake changes nothing")
                     .isEqualTo("none 500ms\n");

@@ -84,8 +84,8 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
                     + " lightraft.upgrade-after, a week by default; lightraft.upgrade-after=0 ends the wait";
         }
         if (reason.contains("may only read")) {
-            return ". Watching a table and consumer names need the role write. For a listener without a name, it is"
-                    + " enough that another user runs PRAGMA watch for its tables";
+            return ". Watching a table or using a consumer name requires the role write. A listener without a"
+                    + " consumer name needs only the role read, if another user has run PRAGMA watch for its tables";
         }
         return reason.contains("no such table")
                 ? ". Check the name in @OnChange, or create the table in a migration"

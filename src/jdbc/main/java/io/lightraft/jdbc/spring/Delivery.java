@@ -107,8 +107,8 @@ final class Delivery {
                 method.invoke(List.of(change));
             }
             if (methods.isEmpty()) {
-                log.warn(target.method + " has no @OnReset method, and is not told that "
-                        + (change.op() == Change.Op.SCHEMA ? "the columns" : "unlisted rows") + " of " + change.table()
+                log.warn(target.method + " has no @OnReset method, so it was not notified that "
+                        + (change.op() == Change.Op.SCHEMA ? "the columns" : "any rows") + " of " + change.table()
                         + " may have changed (position " + change.position() + ")");
             }
         }

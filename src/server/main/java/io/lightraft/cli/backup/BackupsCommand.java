@@ -87,8 +87,8 @@ public final class BackupsCommand extends ArchiveCommand {
             }
             listRanges(branch);
             out.println("  " + size(branch.bytes()) + ": "
-                    + count(branch.copies(), "copy", "copies") + " of the database, "
-                    + count(branch.pieces(), "file", "files") + " of the log");
+                    + count(branch.copies(), "copy", "copies") + " of the database and "
+                    + count(branch.pieces(), "log file", "log files"));
             out.println(branch.newestProof()
                     .map(proof -> "  verified " + time(proof.atMillis()) + ", up to index " + proof.index())
                     .orElse("  not verified yet; run backups --check"));
@@ -124,7 +124,7 @@ public final class BackupsCommand extends ArchiveCommand {
         return "cluster " + origin.cluster()
                 + (info.predecessors(all).isEmpty()
                         ? ""
-                        : ", begun without data after an earlier cluster of this name");
+                        : ", started without data after an earlier cluster with the same name");
     }
 
     private int check(Place place, List<BranchInfo> branches) throws IOException {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "changes",
         description = {
             "Follow the changes of watched tables, and print them or post them to a webhook.",
-            "Prints one JSON object per line. If its node is lost, it continues at another one."
+            "Prints one JSON object per line. Fails over to another node automatically."
         })
 public final class ChangesCommand extends RemoteCommand {
 
@@ -29,7 +29,11 @@ public final class ChangesCommand extends RemoteCommand {
             description = "A node, such as https://ann@10.77.0.1:4001. Default: a node from lightraft.toml.")
     private @Nullable String url;
 
-    @Option(names = "--tables", paramLabel = "TABLE", split = ",", description = "Default: all watched tables.")
+    @Option(
+            names = "--tables",
+            paramLabel = "TABLE",
+            split = ",",
+            description = "The tables to follow. Default: all watched tables.")
     private List<String> tables = new ArrayList<>();
 
     @Option(
@@ -41,13 +45,13 @@ public final class ChangesCommand extends RemoteCommand {
     @Option(
             names = "--consumer",
             paramLabel = "NAME",
-            description = "Store the position in the cluster, and continue there. A new name begins now.")
+            description = "Save progress in the cluster under this name. A new name starts at the present.")
     private @Nullable String consumer;
 
     @Option(
             names = "--post",
             paramLabel = "URL",
-            description = "POST the changes as JSON arrays, each until the answer is 2xx. Needs --consumer.")
+            description = "POST the changes as JSON arrays, and retry until the status is 2xx. Needs --consumer.")
     private @Nullable String post;
 
     @Option(names = "--header", paramLabel = "'NAME: VALUE'", description = "Add a header to each POST.")

@@ -36,12 +36,18 @@ public final class ImportCommand extends FileCommand {
         parameters.put("table", name);
     }
 
-    @Option(names = "--format", paramLabel = "FORMAT", description = "csv, tsv, json, ndjson or sqlite.")
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "The file's format: csv, tsv, json, ndjson or sqlite.")
     void format(String format) {
         parameters.put("format", format);
     }
 
-    @Option(names = "--encoding", paramLabel = "NAME", description = "Such as utf-8, windows-1250 or shift_jis.")
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The file's encoding, such as utf-8, windows-1250 or shift_jis.")
     void encoding(String name) {
         parameters.put("encoding", name);
     }
@@ -51,7 +57,7 @@ public final class ImportCommand extends FileCommand {
         parameters.put("delimiter", character);
     }
 
-    @Option(names = "--quote", paramLabel = "CHAR", description = "The character around fields, or none.")
+    @Option(names = "--quote", paramLabel = "CHAR", description = "The quote character, or none.")
     void quote(String character) {
         parameters.put("quote", character);
     }
@@ -71,12 +77,15 @@ public final class ImportCommand extends FileCommand {
         header(!given);
     }
 
-    @Option(names = "--decimal", paramLabel = "MARK", description = "point for 1,234.5, or comma for 1.234,5.")
+    @Option(
+            names = "--decimal",
+            paramLabel = "MARK",
+            description = "The decimal mark: point for 1,234.5, or comma for 1.234,5.")
     void decimal(String mark) {
         parameters.put("decimal", mark);
     }
 
-    @Option(names = "--null", paramLabel = "TEXT", description = "What stands for NULL. Default: an empty field.")
+    @Option(names = "--null", paramLabel = "TEXT", description = "The text that means NULL. Default: an empty field.")
     void nullText(String text) {
         parameters.put("null", text);
     }
@@ -86,7 +95,7 @@ public final class ImportCommand extends FileCommand {
         parameters.merge("text", columns, (before, more) -> before + "," + more);
     }
 
-    @Option(names = "--key", paramLabel = "KEY", description = "The key under which a JSON object has the rows.")
+    @Option(names = "--key", paramLabel = "KEY", description = "The JSON key that holds the array of rows.")
     void key(String key) {
         parameters.put("key", key);
     }

@@ -49,7 +49,7 @@ public final class SqlCommand extends RemoteCommand {
             hideParamSyntax = true,
             description = {
                 "URL is a node, such as https://ann@10.77.0.1:4001. Default: a node from lightraft.toml.",
-                "Each SQL is statements, or a dot command."
+                "Each SQL argument is one or more statements, or a dot command."
             })
     private List<String> words = new ArrayList<>();
 
@@ -59,7 +59,7 @@ public final class SqlCommand extends RemoteCommand {
             description = "table (the default), csv, tsv, json, ndjson, markdown, or excel: CSV for a spreadsheet.")
     private String format = "table";
 
-    @Option(names = "--exact", description = "In csv and tsv, put no apostrophe before text that looks like a formula.")
+    @Option(names = "--exact", description = "In csv and tsv, don't escape text that looks like a spreadsheet formula.")
     private boolean exact;
 
     @Option(names = "--no-headers", description = "Leave out the column names.")

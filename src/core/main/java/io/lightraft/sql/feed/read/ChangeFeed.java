@@ -36,7 +36,7 @@ public final class ChangeFeed {
         if (query.consumer() != null && !mayWrite) {
             throw new FeedException(
                     FeedException.Reason.FORBIDDEN,
-                    "this user may only read, but consumer= needs the role write. Read with after= instead");
+                    "this user may only read, but consumer= needs the role write. Use after=POSITION instead");
         }
     }
 

@@ -73,8 +73,8 @@ public final class Claims {
                 return answer == Answer.GRANTED;
             }
             if (deadline.hasPassed() || Thread.currentThread().isInterrupted()) {
-                throw new ReplicaException.NoLeader("no leader answered, so the consumer " + consumer
-                        + " can't be claimed. Retry, or use another node.");
+                throw new ReplicaException.NoLeader("no leader answered, so the consumer name " + consumer
+                        + " can't be reserved for this reader. Retry, or use another node.");
             }
             LockSupport.parkNanos(RETRY_NANOS);
         }
@@ -105,7 +105,7 @@ public final class Claims {
             byte[] answer = peers.call(leader, JsonMapper.shared().writeValueAsBytes(request), CALL_TIMEOUT);
             return JsonMapper.shared().readValue(answer, Answer.class);
         } catch (IOException | JacksonException e) {
-            log.debug("Node {} did not answer a claim: {}", leader, e.toString());
+            log.debug("Node {} did not answer a request to reserve a consumer name: {}", leader, e.toString());
             return Answer.NO_LEADER;
         }
     }

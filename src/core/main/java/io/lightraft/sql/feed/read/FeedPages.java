@@ -95,7 +95,8 @@ final class FeedPages {
         return new FeedException(
                 FeedException.Reason.GONE,
                 "position is no longer available: " + position
-                        + " was trimmed, or is from another database or from before a restore. " + advice);
+                        + " was trimmed from the feed, or is from another database or from before a restore. "
+                        + advice);
     }
 
     static @Nullable Position stored(Connection connection, @Nullable String consumer) throws SQLException {

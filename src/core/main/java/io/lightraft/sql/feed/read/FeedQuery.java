@@ -64,7 +64,7 @@ public record FeedQuery(
                 name(raw, "holder"),
                 release(value(raw, "release")));
         if (query.consumer == null && (query.holder != null || query.release)) {
-            throw FeedException.invalid("holder and release need a consumer. Add consumer=NAME");
+            throw FeedException.invalid("the arguments holder and release require consumer. Add consumer=NAME");
         }
         return query;
     }
