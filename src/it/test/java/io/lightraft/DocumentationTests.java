@@ -31,6 +31,7 @@ class DocumentationTests {
     private static final Pattern TEST_NAME = Pattern.compile("`(?:([A-Z]\\w*[a-z](?:Tests|IT))|(?=#))(?:#(\\w+))?`");
     private static final Pattern CODE_NAME = Pattern.compile(
             "`(?:io\\.lightraft\\.)?((?:raft|common|node|sql|backup|server|app|cli|embedded|jdbc)(?:\\.[a-z0-9]+)*(?:\\.[A-Z]\\w+)?)[.`]");
+    private static final Pattern BARE_CLASS_NAME = Pattern.compile("`([A-Z][a-z]\\w*)[.`]");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(?:#[^)]*)?\\)");
     private static final Pattern SECTION_LINK = Pattern.compile("\\]\\(([^)#:]*)#([^)]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -67,6 +68,16 @@ class DocumentationTests {
                 .extracting(name -> name.group(1))
                 .isNotEmpty()
                 .allMatch(DocumentationTests::isInMainSources);
+    }
+
+    @Test
+    void everyClassThatContributorsAreSentToExists() throws IOException {
+        assertThat(BARE_CLASS_NAME
+                        .matcher(Files.readString(Path.of("docs/contributing.md")))
+                        .results())
+                .extracting(name -> name.group(1))
+                .isNotEmpty()
+                .allMatch(testSources()::containsKey);
     }
 
     private static boolean isInMainSources(String name) {
