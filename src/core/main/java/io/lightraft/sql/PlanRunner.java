@@ -10,7 +10,6 @@ import io.lightraft.sql.plan.StatementPlan;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.plan.StepKind;
 import io.lightraft.sql.plan.StepPlanner;
-import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +96,9 @@ record PlanRunner(
             // They were sent together, so none may be run again.
             answers.failUpTo(end, SqlErrors.OUTCOME_UNKNOWN, message);
         }
-        optimizeIfAsked(session, step, options);
+        if (!plan.isQuery()) {
+            optimizeIfAsked(session, step, options);
+        }
         OpenTransaction open = session.transaction;
         boolean ended = open == null ? wasOpen : open.failure != null;
         boolean leavesOut = plan.endOfLine(answers.last()) > answers.last() + 1;
@@ -109,7 +110,7 @@ record PlanRunner(
     /** Within a transaction, PRAGMA optimize waits for its end, so that it doesn't take the write lock for it. */
     private void optimizeIfAsked(Session session, Step step, ReadOptions options) throws IOException {
         for (ParsedStatement statement : step.statements()) {
-            session.optimizePending |= statement.text().sql().equals(SqlText.OPTIMIZE);
+            session.optimizePending |= statement.optimizes();
         }
         if (session.optimizePending && !session.isInTransaction()) {
             session.optimizePending = false;
@@ -153,13 +154,7 @@ record PlanRunner(
         Step inner = transaction ? step.part(1, step.statements().size() - 1) : step;
         switch (step.kind()) {
             case ENTRY -> writes.write(call, inner, answers);
-            case SNAPSHOT -> {
-                if (step.statements().size() == 1 && step.statements().get(0).kind() == SqlText.Kind.CHANGES) {
-                    alone(call, step, answers);
-                } else {
-                    reads.read(call, inner, answers);
-                }
-            }
+            case SNAPSHOT -> reads.read(call, inner, answers);
             case TRANSACTION -> transactions.within(call, inner, answers);
             case ALONE -> alone(call, inner, answers);
         }

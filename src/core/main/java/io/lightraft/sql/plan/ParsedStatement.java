@@ -140,7 +140,12 @@ public record ParsedStatement(Statement statement, SqlText text) {
 
     /** Whether the statement is allowed in a query: it writes nothing, but may change a session setting. */
     boolean fitsQuery() {
-        return onlyReads() || kind() == Kind.SETTING || kind() == Kind.CHANGES;
+        return (onlyReads() && !optimizes()) || kind() == Kind.SETTING || kind() == Kind.CHANGES;
+    }
+
+    /** Whether the statement is PRAGMA optimize, which runs as a read and is followed by writes. */
+    public boolean optimizes() {
+        return text.sql().equals(SqlText.OPTIMIZE);
     }
 
     /**

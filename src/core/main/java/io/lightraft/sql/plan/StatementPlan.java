@@ -221,6 +221,11 @@ public final class StatementPlan {
         return singleStep != null;
     }
 
+    /** Whether the plan is {@linkplain #ofQuery a query's}, which must not write. */
+    public boolean isQuery() {
+        return singleStep == StepKind.SNAPSHOT;
+    }
+
     /** Whether no step may begin here: at the end, or where a queued statement must now wait, as during a shutdown. */
     public boolean endsBefore(int statement) {
         return statement >= size()

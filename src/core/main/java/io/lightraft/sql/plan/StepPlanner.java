@@ -53,8 +53,11 @@ public final class StepPlanner {
      * @param at how many statements have been answered
      */
     public Step next(int at, Situation now) throws IOException {
-        if (plan.singleStep == StepKind.SNAPSHOT) {
-            return new Step(plan.singleStep, plan.mode, StatementPlan.checked(statements, now));
+        if (plan.isQuery()) {
+            List<ParsedStatement> checked = StatementPlan.checked(statements, now);
+            // PRAGMA changes may wait, so it must not hold a snapshot.
+            boolean waits = checked.size() == 1 && checked.get(0).kind() == Kind.CHANGES;
+            return new Step(waits ? StepKind.ALONE : StepKind.SNAPSHOT, plan.mode, checked);
         }
         if (now.isInTransaction()) {
             return neighbours(at, now);

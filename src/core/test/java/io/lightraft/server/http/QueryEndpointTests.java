@@ -39,6 +39,37 @@ class QueryEndpointTests extends HttpApiTestBase {
     }
 
     @Test
+    void pragmaOptimizeWritesNothingInAQueryButDoesInARequest() throws IOException {
+        execute(PEOPLE);
+        execute("[\"CREATE INDEX of_n ON p(n)\"]");
+        String statistics = "[\"SELECT idx FROM sqlite_stat1\"]";
+
+        assertThat(http.get("/db/query?q=PRAGMA+optimize").body()).doesNotContain("error");
+        assertThat(http.post("/db/query", "[\"SELECT 1; PRAGMA main.optimize(0x10002)\", \"SELECT 2\"]")
+                        .body())
+                .doesNotContain("error");
+        assertThat(http.post("/db/query", statistics).body()).contains("no such table");
+
+        assertThat(http.post("/db/request", "[\"SELECT 7\", \"PRAGMA optimize\"]")
+                        .body())
+                .contains("[[7]]")
+                .doesNotContain("error");
+        assertThat(http.post("/db/query", statistics).body()).contains("of_n");
+    }
+
+    @Test
+    void readsChangesOnlyAsTheSoleStatementOfAQuery() throws IOException {
+        execute(PEOPLE);
+        execute("[\"PRAGMA watch='p'\"]");
+
+        assertThat(http.post("/db/query", "[\"PRAGMA changes\"]").body())
+                .contains("position")
+                .doesNotContain("error");
+        assertThat(http.post("/db/query", "[\"PRAGMA changes\", \"SELECT 1\"]").body())
+                .contains("share a snapshot");
+    }
+
+    @Test
     void putsTheTableBeforeAColumnIfAskedTo() throws IOException {
         execute(PEOPLE);
         execute("[\"CREATE TABLE q(id INTEGER PRIMARY KEY, m)\", \"INSERT INTO q(m) VALUES(7)\"]");
