@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -45,6 +46,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.contributor.HealthContributorAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.registry.HealthContributorRegistryAutoConfiguration;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -196,6 +202,28 @@ class OnChangeTests {
 
             awaitCalls(Change.Op.RESET, 1L, 2L, Change.Op.SCHEMA, 9L);
         });
+    }
+
+    @Test
+    void healthNamesTheListenersOnlyIfThereAreAny() {
+        AutoConfigurations actuator = AutoConfigurations.of(
+                HealthContributorRegistryAutoConfiguration.class,
+                HealthContributorAutoConfiguration.class,
+                HealthEndpointAutoConfiguration.class);
+
+        application(Cache.class)
+                .withConfiguration(actuator)
+                .run(context -> assertThat(healthComponents(context)).contains("changeListeners"));
+        withoutDataSource(Object.class)
+                .withConfiguration(actuator)
+                .run(context -> assertThat(healthComponents(context)).containsExactly("ping"));
+    }
+
+    private static Set<String> healthComponents(ApplicationContext context) {
+        return ((CompositeHealthDescriptor)
+                        context.getBean(HealthEndpoint.class).health())
+                .getComponents()
+                .keySet();
     }
 
     @Test

@@ -30,10 +30,12 @@ final class Boot3Health implements FactoryBean<Object> {
         Class<?> health = ClassUtils.resolveClassName(HEALTH, null);
         return Proxy.newProxyInstance(
                 indicator.getClassLoader(), new Class<?>[] {indicator}, (proxy, method, arguments) -> {
-                    if (method.isDefault()) {
-                        return InvocationHandler.invokeDefault(proxy, method, arguments);
-                    } else if (method.getDeclaringClass() == Object.class) {
+                    if (method.getDeclaringClass() == Object.class) {
                         return method.invoke(this, arguments);
+                    } else if (listeners.getObject().isEmpty()) {
+                        return null; // Boot leaves it out
+                    } else if (method.isDefault()) {
+                        return InvocationHandler.invokeDefault(proxy, method, arguments);
                     }
                     Map<String, String> problems = listeners.getObject().problems();
                     Object builder =

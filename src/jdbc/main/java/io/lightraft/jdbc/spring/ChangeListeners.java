@@ -145,6 +145,10 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
         }
     }
 
+    boolean isEmpty() {
+        return loops.isEmpty();
+    }
+
     /** Returns what each listener that is stuck has failed at, by its name. */
     Map<String, String> problems() {
         Map<String, String> problems = new LinkedHashMap<>();

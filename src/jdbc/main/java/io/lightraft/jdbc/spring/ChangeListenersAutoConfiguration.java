@@ -11,7 +11,7 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Runs {@link OnChange} methods, and reports them in the application's health as {@code changeListeners}. */
+/** Runs {@link OnChange} methods, and reports them, if any, in the application's health as {@code changeListeners}. */
 @AutoConfiguration
 public class ChangeListenersAutoConfiguration {
 
@@ -28,6 +28,9 @@ public class ChangeListenersAutoConfiguration {
         @Bean
         HealthIndicator changeListenersHealthIndicator(ChangeListeners listeners) {
             return () -> {
+                if (listeners.isEmpty()) {
+                    return null; // Boot leaves it out. A condition can't tell: beans' classes are not known that early.
+                }
                 Map<String, String> problems = listeners.problems();
                 return (problems.isEmpty() ? Health.up() : Health.down())
                         .withDetails(problems)
