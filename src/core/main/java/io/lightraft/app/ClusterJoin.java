@@ -30,6 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
  * Adds a starting node to the cluster if it isn't a member yet, with the same call that an operator would make. So a
  * StatefulSet grows just by raising its replica count. This happens only if {@code lightraft.toml} describes all nodes
  * with one pattern. A node that is removed while it runs stays out until its next start.
+ *
+ * <p>A server has to ask, unlike an embedded node, because the leader's pattern doesn't say how many nodes there are.
  */
 final class ClusterJoin {
 

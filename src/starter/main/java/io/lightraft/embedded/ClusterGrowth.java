@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
  * Adds the nodes listed in {@code lightraft.nodes} to the cluster, and corrects their addresses. This is how a single
  * instance grows into a cluster. Only the leader does it, and it skips nodes that an operator has removed. A new member
  * gets no vote until it has all the data.
+ *
+ * <p>An embedded node can't ask to join as a server does, because an application has no {@code /admin}.
  */
 final class ClusterGrowth implements AutoCloseable {
 

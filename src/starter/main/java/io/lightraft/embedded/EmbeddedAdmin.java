@@ -1,6 +1,7 @@
 package io.lightraft.embedded;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.common.NodeId;
@@ -12,24 +13,24 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.server.admin.ClusterAdmin;
+import io.lightraft.server.admin.LeaderRouting;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the operations of {@link ClusterAdmin} that need the leader. A follower forwards them over the port between the
- * nodes, because an application has no {@code /admin}. Each returns the leader's result, as a record or a map (null if
- * an older release leads), or throws a {@link ReplicaException}. Not part of the API. Thread-safe.
+ * Runs the operations of {@link ClusterAdmin} that need the leader. A follower forwards them over the peer port rather
+ * than as a server does, because an application has no {@code /admin}. Each returns the leader's result, as a record or
+ * a map (null if an older release leads), or throws a {@link ReplicaException}. Not part of the API. Thread-safe.
  */
 public final class EmbeddedAdmin {
 
     /** The HTTP path on which the leader accepts these calls. */
     static final String PATH = "/raft/embedded";
-
-    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
 
     private enum Kind {
         ADD,
@@ -40,8 +41,13 @@ public final class EmbeddedAdmin {
         COPY
     }
 
+    /** @param hops how often it was forwarded; older releases omit it, and forward once */
     private record Call(
-            Kind kind, @Nullable NodeId nodeId, @Nullable UUID transaction, long timeoutMillis) {}
+            Kind kind,
+            @Nullable NodeId nodeId,
+            @Nullable UUID transaction,
+            long timeoutMillis,
+            @Nullable Integer hops) {}
 
     /**
      * The leader's answer to a call.
@@ -118,18 +124,10 @@ public final class EmbeddedAdmin {
     }
 
     private @Nullable Object run(Kind kind, @Nullable NodeId nodeId, @Nullable UUID transaction, Duration timeout) {
-        ReplicaStatus status = node.status();
-        HttpTransport transport = node.part(HttpTransport.class);
-        if (status == null || transport == null) {
+        if (node.status() == null || node.part(HttpTransport.class) == null) {
             throw new ReplicaException.Stopped(LocalNode.NOT_RUNNING);
         }
-        NodeId leader = status.leaderId();
-        if (leader == null) {
-            throw new ReplicaException.NoLeader(
-                    "no leader is known. Nothing was done; retry when a majority of the voters is running.");
-        }
-        Call call = new Call(kind, nodeId, transaction, timeout.toMillis());
-        Answer answer = leader.equals(status.nodeId()) ? runHere(call) : forward(transport, leader, call);
+        Answer answer = route(new Call(kind, nodeId, transaction, timeout.toMillis(), 0));
         if (answer.failure != null) {
             throw answer.unknown
                     ? new ReplicaException.OutcomeUnknown(answer.failure)
@@ -138,12 +136,33 @@ public final class EmbeddedAdmin {
         return answer.result;
     }
 
+    private Answer route(Call call) {
+        ReplicaStatus status = node.status();
+        HttpTransport transport = node.part(HttpTransport.class);
+        ClusterAdmin admin = node.part(ClusterAdmin.class);
+        if (status == null || transport == null || admin == null) {
+            return new Answer(LeaderRouting.CHANGING, false, null);
+        }
+        int hops = requireNonNullElse(call.hops, 1);
+        try {
+            NodeId leader = LeaderRouting.next(status, hops);
+            return leader == null
+                    ? new Answer(null, false, runHere(admin, call))
+                    : forward(
+                            transport,
+                            leader,
+                            new Call(call.kind, call.nodeId, call.transaction, call.timeoutMillis, hops + 1));
+        } catch (RuntimeException e) {
+            return new Answer(String.valueOf(e.getMessage()), e instanceof ReplicaException.OutcomeUnknown, null);
+        }
+    }
+
     private static Answer forward(HttpTransport transport, NodeId leader, Call call) {
         try {
-            Duration timeout = TIMEOUT_MARGIN.plusMillis(call.timeoutMillis);
+            Duration timeout = LeaderRouting.waitFor(Duration.ofMillis(call.timeoutMillis));
             byte[] answer = transport.call(leader, PATH, JsonMapper.shared().writeValueAsBytes(call), timeout);
             return JsonMapper.shared().readValue(answer, Answer.class);
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw new ReplicaException.OutcomeUnknown("the call to the leader failed: " + e.getMessage() + ". Node "
                     + leader + " may be down or run an older release. Check whether it was applied before retrying.");
         }
@@ -157,37 +176,27 @@ public final class EmbeddedAdmin {
         } catch (RuntimeException e) {
             throw new IOException("this release does not understand the call: " + e.getMessage(), e);
         }
-        return JsonMapper.shared().writeValueAsBytes(runHere(call));
+        return JsonMapper.shared().writeValueAsBytes(route(call));
     }
 
-    private Answer runHere(Call call) {
-        ClusterAdmin admin = node.part(ClusterAdmin.class);
-        ReplicaStatus status = node.status();
-        if (admin == null || status == null || !status.nodeId().equals(status.leaderId())) {
-            return new Answer("the leader is changing. Nothing was done; retry.", false, null);
-        }
+    private @Nullable Object runHere(ClusterAdmin admin, Call call) {
         Duration timeout = Duration.ofMillis(call.timeoutMillis);
-        try {
-            Object result = switch (call.kind) {
-                case ADD ->
-                    admin.changeMembers(MemberRequest.add(NodeAddresses.unsaid(requireNonNull(call.nodeId))), timeout);
-                case REMOVE -> admin.changeMembers(MemberRequest.remove(requireNonNull(call.nodeId)), timeout);
-                case LEAD -> admin.transferLeadership(requireNonNull(call.nodeId), timeout);
-                case TRANSACTIONS -> admin.transactions();
-                case ROLLBACK -> admin.rollBack(requireNonNull(call.transaction));
-                case COPY -> {
-                    ContinuousBackup backup = node.part(ContinuousBackup.class);
-                    if (backup == null) {
-                        throw new ReplicaException.Rejected(
-                                "the leader has no continuous backup. Set lightraft.backup.to on all instances.");
-                    }
-                    backup.askForCopy();
-                    yield null;
+        return switch (call.kind) {
+            case ADD ->
+                admin.changeMembers(MemberRequest.add(NodeAddresses.unsaid(requireNonNull(call.nodeId))), timeout);
+            case REMOVE -> admin.changeMembers(MemberRequest.remove(requireNonNull(call.nodeId)), timeout);
+            case LEAD -> admin.transferLeadership(requireNonNull(call.nodeId), timeout);
+            case TRANSACTIONS -> admin.transactions();
+            case ROLLBACK -> admin.rollBack(requireNonNull(call.transaction));
+            case COPY -> {
+                ContinuousBackup backup = node.part(ContinuousBackup.class);
+                if (backup == null) {
+                    throw new ReplicaException.Rejected(
+                            "the leader has no continuous backup. Set lightraft.backup.to on all instances.");
                 }
-            };
-            return new Answer(null, false, result);
-        } catch (RuntimeException e) {
-            return new Answer(String.valueOf(e.getMessage()), e instanceof ReplicaException.OutcomeUnknown, null);
-        }
+                backup.askForCopy();
+                yield null;
+            }
+        };
     }
 }

@@ -17,34 +17,28 @@ import org.springframework.web.servlet.function.HandlerFunction;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** Forwards a request to the leader's http port, and returns its answer. */
+/**
+ * Forwards a request to the leader's http port, and returns its answer. It can't share the starter's way over the peer
+ * port, because servers of older releases accept admin calls only here.
+ */
 record LeaderForwarding(Supplier<ReplicaStatus> status, NodeClient client) {
 
-    /**
-     * The header that counts how often a request was forwarded. Nodes that disagree about the leader must not pass it
-     * back and forth forever.
-     */
+    /** The header that counts how often a request was forwarded. */
     private static final String HOPS_HEADER = "Lightraft-Forwarded";
-
-    private static final int MAX_HOPS = 2;
-    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
 
     /** @param here answers the request when this node is the leader */
     ServerResponse filter(ServerRequest request, HandlerFunction<ServerResponse> here) throws Exception {
         ReplicaStatus now = status.get();
-        if (now.nodeId().equals(now.leaderId())) {
+        int hops = hops(request);
+        if (LeaderRouting.next(now, hops) == null) {
             return here.handle(request);
         }
-        Duration timeout = new AdminRequest(request).timeout();
-        int hops = hops(request);
+        Duration timeout = LeaderRouting.waitFor(new AdminRequest(request).timeout());
         String leader = leaderAddress(now);
-        if (hops >= MAX_HOPS) {
-            throw unavailable("the leader is changing. Nothing was done; retry.");
-        }
         byte[] body = new AdminRequest(request).body();
         Headers.Builder headers = new Headers.Builder().add(HOPS_HEADER, String.valueOf(hops + 1));
         Call call = client.forward(leader, request.servletRequest(), headers, body);
-        call.timeout().timeout(timeout.plus(TIMEOUT_MARGIN).toMillis(), TimeUnit.MILLISECONDS);
+        call.timeout().timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         try (Response answer = call.execute()) {
             return ServerResponse.status(answer.code())
                     .header("Content-Type", answer.header("Content-Type", "application/json"))
@@ -73,13 +67,6 @@ record LeaderForwarding(Supplier<ReplicaStatus> status, NodeClient client) {
                 .filter(MemberStatus::leader)
                 .map(leader -> leader.member().httpAddress())
                 .findFirst()
-                .orElseThrow(() -> unavailable(
-                        now.impediment() == null
-                                ? "no leader is known. Nothing was done; retry when a majority of the voters is running."
-                                : now.impediment() + "."));
-    }
-
-    private static ResponseStatusException unavailable(String detail) {
-        return new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, detail);
+                .orElseThrow(() -> LeaderRouting.noLeader(now));
     }
 }
