@@ -1,5 +1,6 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.common.LargeJson;
 import io.lightraft.server.JsonErrors;
 import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.command.Column;
@@ -13,10 +14,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.exc.InvalidTypeIdException;
@@ -27,21 +25,7 @@ final class Json {
 
     private static final Base64.Encoder BASE64 = Base64.getEncoder().withoutPadding();
 
-    /**
-     * Creates parsers and generators. A string may be as long as the body, whose length is limited earlier. Generators
-     * neither close nor flush their stream, so that short replies get a Content-Length.
-     */
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .build())
-            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
-            .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
-            .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
-            .rootValueSeparator("\n")
-            .build();
-
-    private static final JsonMapper MAPPER = JsonMapper.builder(FACTORY)
+    private static final JsonMapper MAPPER = JsonMapper.builder(LargeJson.FACTORY)
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .build();
 
@@ -61,7 +45,7 @@ final class Json {
 
     /** Parses a body in the driver's form, or returns null. */
     static @Nullable HranaRequestBody readBatch(byte[] body) {
-        try (JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), body)) {
+        try (JsonParser json = LargeJson.FACTORY.createParser(ObjectReadContext.empty(), body)) {
             return BatchParser.parse(json);
         } catch (JacksonException e) {
             return null; // an unknown encoding
@@ -89,7 +73,9 @@ final class Json {
                             ? String.valueOf(ours.getMessage())
                             : e instanceof StreamConstraintsException
                                     ? "the body is nested more than "
-                                            + FACTORY.streamReadConstraints().getMaxNestingDepth()
+                                            + LargeJson.FACTORY
+                                                    .streamReadConstraints()
+                                                    .getMaxNestingDepth()
                                             + " deep, or has a number or a name that is too long"
                                     : "the body is not a valid Hrana request" + place(e));
         }
@@ -115,7 +101,7 @@ final class Json {
 
     /** Returns a generator that writes each top-level value on a line of its own. */
     static JsonGenerator generator(OutputStream out) {
-        return FACTORY.createGenerator(ObjectWriteContext.empty(), out);
+        return LargeJson.FACTORY.createGenerator(ObjectWriteContext.empty(), out);
     }
 
     /** Begins the response to a request that succeeded; two objects are open then. */

@@ -12,7 +12,6 @@ import io.lightraft.sql.api.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Map;
 import org.apache.coyote.BadRequestException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,6 +20,10 @@ import tools.jackson.databind.json.JsonMapper;
  * of JSON, the last of which is the result or the error.
  */
 record ImportEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endpoint {
+
+    private record Progress(String progress) {}
+
+    private record Failure(String error) {}
 
     @Override
     public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
@@ -35,7 +38,7 @@ record ImportEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.En
                                 ? HttpServletResponse.SC_INTERNAL_SERVER_ERROR
                                 : Replies.status(e));
             }
-            writeLine(response, Map.of("error", Replies.message(e)));
+            writeLine(response, new Failure(Replies.message(e)));
         }
     }
 
@@ -64,7 +67,7 @@ record ImportEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.En
 
     private static void report(HttpServletResponse response, String message) {
         try {
-            writeLine(response, Map.of("progress", message));
+            writeLine(response, new Progress(message));
             response.flushBuffer();
         } catch (IOException e) {
             throw new ReplicaException.Rejected("the client has disconnected. Nothing was imported.");

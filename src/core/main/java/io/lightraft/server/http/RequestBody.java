@@ -1,5 +1,6 @@
 package io.lightraft.server.http;
 
+import io.lightraft.common.LargeJson;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.JsonErrors;
 import io.lightraft.server.RequestMemory;
@@ -20,10 +21,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the SQL statements in the body of a request, whatever its media type says: plain text with one statement, or JSON.
@@ -40,15 +37,6 @@ final class RequestBody {
 
     private static final HexFormat HEX = HexFormat.of();
     private static final Pattern BLOB_LITERAL = Pattern.compile("\\s*[xX]'([0-9a-fA-F]*+)'\\s*");
-
-    /** The body's length is capped before it gets here, so a string may be as long as the body. */
-    private final JsonMapper json = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxStringLength(Integer.MAX_VALUE)
-                            .build())
-                    .build())
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
 
     private final BodyReader reader;
 
@@ -122,7 +110,7 @@ final class RequestBody {
     private List<Statement> parse(byte[] body, boolean mayBeEmpty) {
         Object tree;
         try {
-            tree = json.readValue(body, Object.class);
+            tree = LargeJson.MAPPER.readValue(body, Object.class);
         } catch (JacksonException e) {
             throw HttpError.badRequest("invalid JSON body" + JsonErrors.positionAndCause(e) + ". " + ADVICE);
         }

@@ -21,7 +21,7 @@ final class NodeStatus {
         RaftEndpoint.Descriptor raft;
         try (Response response = node.send("/actuator/raft", null)) {
             raft = RemoteStream.JSON
-                    .readerFor(RaftEndpoint.Descriptor.class)
+                    .forType(RaftEndpoint.Descriptor.class)
                     .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                     .readValue(ClusterConnection.json(response));
         }

@@ -2,6 +2,7 @@ package io.lightraft.cli.shell;
 
 import io.lightraft.cli.remote.RemoteCommand.Node;
 import io.lightraft.common.HttpClients;
+import io.lightraft.common.LargeJson;
 import io.lightraft.server.hrana.PortableBaton;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.ReadOptions;
@@ -27,11 +28,9 @@ import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,13 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class RemoteStream {
 
-    static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxStringLength(Integer.MAX_VALUE)
-                            .build())
-                    .build())
-            .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
+    static final ObjectReader JSON = LargeJson.MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     /** JSON has no infinity, but this is too large for a double. */
     private static final BigDecimal INFINITY = new BigDecimal("9e999");
@@ -244,7 +237,7 @@ final class RemoteStream {
     }
 
     private static RequestBody bytes(ObjectNode body) {
-        byte[] bytes = JSON.writeValueAsBytes(body);
+        byte[] bytes = LargeJson.MAPPER.writeValueAsBytes(body);
         return HttpClients.body(new ByteArrayInputStream(bytes), bytes.length);
     }
 

@@ -1,11 +1,10 @@
 package io.lightraft.server.http.result;
 
+import io.lightraft.common.LargeJson;
 import java.io.OutputStream;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.PrettyPrinter;
-import tools.jackson.core.StreamWriteFeature;
-import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
@@ -20,18 +19,8 @@ import tools.jackson.core.util.Separators;
  */
 public record ReplyFormat(boolean timings, boolean associative, boolean blobArray, boolean pretty) {
 
-    /**
-     * Creates generators that neither close nor flush their stream, so that short replies get a Content-Length and can
-     * still be discarded.
-     */
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
-            .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
-            .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
-            .build();
-
     JsonGenerator generator(OutputStream out) {
-        return JSON.createGenerator(pretty ? new IndentingPrinter() : ObjectWriteContext.empty(), out);
+        return LargeJson.FACTORY.createGenerator(pretty ? new IndentingPrinter() : ObjectWriteContext.empty(), out);
     }
 
     private static final class IndentingPrinter extends ObjectWriteContext.Base {

@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.protocol;
 
+import io.lightraft.common.LargeJson;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.ResultCodec;
@@ -11,9 +12,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Encodes requests and replies as JSON. Statements and results use their binary encoding, in base64. */
 public final class TransactionCodec {
@@ -36,16 +34,8 @@ public final class TransactionCodec {
             long term,
             @Nullable Long index) {}
 
-    /** Accepts strings of any length, as the size of a body is limited before it gets here. */
-    private final JsonMapper json = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxStringLength(Integer.MAX_VALUE)
-                            .build())
-                    .build())
-            .build();
-
     public byte[] encode(TransactionRequest request) {
-        return json.writeValueAsBytes(new Request(
+        return LargeJson.MAPPER.writeValueAsBytes(new Request(
                 request.transaction(),
                 request.sequence(),
                 request.kind(),
@@ -62,7 +52,7 @@ public final class TransactionCodec {
      */
     public TransactionRequest request(byte[] bytes) throws IOException {
         try {
-            Request request = json.readValue(bytes, Request.class);
+            Request request = LargeJson.MAPPER.readValue(bytes, Request.class);
             return new TransactionRequest(
                     request.transaction,
                     request.sequence,
@@ -78,7 +68,8 @@ public final class TransactionCodec {
 
     public byte[] encode(TransactionReply reply) {
         byte[] results = Objects.requireNonNull(ResultCodec.encode(reply.results(), Integer.MAX_VALUE));
-        return json.writeValueAsBytes(new Reply(reply.status(), reply.message(), results, reply.term(), reply.index()));
+        return LargeJson.MAPPER.writeValueAsBytes(
+                new Reply(reply.status(), reply.message(), results, reply.term(), reply.index()));
     }
 
     /**
@@ -88,7 +79,7 @@ public final class TransactionCodec {
      */
     public TransactionReply reply(byte[] bytes) throws IOException {
         try {
-            Reply reply = json.readValue(bytes, Reply.class);
+            Reply reply = LargeJson.MAPPER.readValue(bytes, Reply.class);
             return new TransactionReply(
                     reply.status,
                     reply.message,
