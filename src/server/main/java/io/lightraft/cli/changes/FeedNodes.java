@@ -12,7 +12,6 @@ import java.util.Set;
 import okhttp3.Call;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
-import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
@@ -55,10 +54,7 @@ final class FeedNodes {
 
     /** Prepares a POST with this body, or a GET if it is null. */
     Call call(String path, @Nullable RequestBody body) {
-        Request.Builder request = new Request.Builder()
-                .url(Objects.requireNonNull(current.resolve(path)))
-                .headers(first.login());
-        return client.newCall((body == null ? request : request.post(body)).build());
+        return new Node(current, first.login(), client).call(path, body);
     }
 
     /** Runs a call, and returns its response if that is a success. */

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLHandshakeException;
+import okhttp3.Call;
 import okhttp3.ConnectionSpec;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
@@ -44,13 +45,16 @@ public abstract class RemoteCommand extends Subcommand {
     /** The node to call, with its client. */
     public record Node(HttpUrl url, Headers login, OkHttpClient client) {
 
-        /** Sends a POST with this body, or a GET if it is null. The path includes its query string. */
-        public Response send(String path, @Nullable RequestBody body) throws IOException {
+        /** Prepares a POST with this body, or a GET if it is null. The path includes its query string. */
+        public Call call(String path, @Nullable RequestBody body) {
             Request.Builder request = new Request.Builder()
                     .url(Objects.requireNonNull(url.resolve(path)))
                     .headers(login);
-            return client.newCall((body == null ? request : request.post(body)).build())
-                    .execute();
+            return client.newCall((body == null ? request : request.post(body)).build());
+        }
+
+        public Response send(String path, @Nullable RequestBody body) throws IOException {
+            return call(path, body).execute();
         }
     }
 
