@@ -142,7 +142,8 @@ public final class CommandExecutor implements AutoCloseable {
         Moment moment = new Moment(header.clockMillis(), header.seed());
         Long sessionRowid = command.session().rowid();
         long startRowid = sessionRowid != null ? sessionRowid : from.lastInsertRowid();
-        // Compiling the feed's triggers would take longer than a small write.
+        // Compiling the feed's triggers would take longer than a small write. Without them, caching isn't worth its
+        // price: every write that exceeds its budget would have to be counted a second time (see StepBudget).
         runner.begin(writer.limits().steps(), feed.isWatching() && heads.size() == 1);
         changedSchema = false;
         ranSetting = false;
