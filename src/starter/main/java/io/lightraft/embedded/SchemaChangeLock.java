@@ -1,5 +1,6 @@
 package io.lightraft.embedded;
 
+import io.lightraft.sql.text.Token;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -80,7 +81,7 @@ final class SchemaChangeLock implements BeanPostProcessor {
      */
     void freeLiquibase(EmbeddedNode node) {
         JdbcTemplate db = new JdbcTemplate(node.dataSource());
-        String table = '"' + liquibaseLock.replace("\"", "\"\"") + '"';
+        String table = Token.quoted(liquibaseLock);
         String isThere = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
         if (!db.queryForList(isThere, String.class, liquibaseLock).isEmpty()
                 && !db.queryForList("SELECT ID FROM " + table + " WHERE LOCKED").isEmpty()) {

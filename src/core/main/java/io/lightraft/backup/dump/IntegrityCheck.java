@@ -102,7 +102,7 @@ record IntegrityCheck(Connections connections, List<String> notes) {
         Set<String> kinds = new LinkedHashSet<>();
         JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
         for (String table : jdbc.queryForList(TABLES, String.class)) {
-            if (ask(connection, "'" + table.replace("'", "''") + "'", kinds) >= USUAL_LIMIT) {
+            if (ask(connection, Token.literal(table), kinds) >= USUAL_LIMIT) {
                 jdbc.queryForList(INDEXES, String.class, table).forEach(index -> kinds.add(UNCHECKED + index));
             }
         }

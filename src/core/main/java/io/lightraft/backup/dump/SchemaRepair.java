@@ -131,8 +131,7 @@ record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String>
 
     private @Nullable String complaint(String table) {
         try {
-            String verdict = jdbc.queryForList(
-                            "PRAGMA integrity_check('" + table.replace("'", "''") + "')", String.class)
+            String verdict = jdbc.queryForList("PRAGMA integrity_check(" + Token.literal(table) + ")", String.class)
                     .get(0);
             return verdict.equals("ok") ? null : verdict;
         } catch (DataAccessException e) {

@@ -120,8 +120,8 @@ final class SqlDump {
                 line("PRAGMA writable_schema=ON;");
                 writesSchema = true;
             }
-            line("INSERT INTO sqlite_master(type,name,tbl_name,rootpage,sql)VALUES('table'," + literal(name) + ","
-                    + literal(name) + ",0," + literal(sql) + ");");
+            line("INSERT INTO sqlite_master(type,name,tbl_name,rootpage,sql)VALUES('table'," + Token.literal(name) + ","
+                    + Token.literal(name) + ",0," + Token.literal(sql) + ");");
             return;
         }
         if (name.equals("sqlite_sequence")) {
@@ -181,10 +181,6 @@ final class SqlDump {
                 && !column("SELECT 1 FROM (SELECT count(*) AS n, min(" + rowid + ") AS low, max(" + rowid
                                 + ") AS high FROM " + Token.quoted(table) + " NOT INDEXED) WHERE low < 1 OR high > n")
                         .isEmpty();
-    }
-
-    private static String literal(String text) {
-        return "'" + text.replace("'", "''") + "'";
     }
 
     private void line(String text) throws IOException {

@@ -3,6 +3,8 @@ package io.lightraft.backup.dump;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lightraft.sql.text.Token;
+
 /** Writes stored values as SQL that gives exactly the same value and type. */
 public final class SqlLiterals {
 
@@ -35,8 +37,6 @@ public final class SqlLiterals {
 
     /** Returns a name or a definition as a literal. */
     public static String literal(String text) {
-        return text.indexOf('\r') >= 0
-                ? NonUtf8Text.literal(text.getBytes(UTF_8))
-                : "'" + text.replace("'", "''") + "'";
+        return text.indexOf('\r') >= 0 ? NonUtf8Text.literal(text.getBytes(UTF_8)) : Token.literal(text);
     }
 }

@@ -56,10 +56,10 @@ final class ImportPlan {
      */
     void expectSmallRowids(String table) {
         steps.add(new ImportStep(ImportStep.Kind.UNWATCHED_IF, """
-        SELECT 1 FROM main.sqlite_schema WHERE name = '%s' COLLATE NOCASE AND rootpage > 0
+        SELECT 1 FROM main.sqlite_schema WHERE name = %s COLLATE NOCASE AND rootpage > 0
         AND NOT instr(lower(sql), 'replace') AND NOT instr(lower(sql), 'autoincrement')
         AND NOT instr(lower(sql), 'rowid') AND coalesce((SELECT max(rowid) FROM main.%s), 0) < 1 << 62
-        AND NOT EXISTS(SELECT 1 FROM main.sqlite_schema WHERE type = 'trigger' AND tbl_name = '%1$s' COLLATE NOCASE)""".formatted(table.replace("'", "''"), quoted(table))));
+        AND NOT EXISTS(SELECT 1 FROM main.sqlite_schema WHERE type = 'trigger' AND tbl_name = %1$s COLLATE NOCASE)""".formatted(Token.literal(table), quoted(table))));
     }
 
     void insert(Rows rows) {

@@ -9,7 +9,6 @@ import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -135,8 +134,8 @@ final class SqliteImport {
         ImportPlan.Rows rows = copy(source, name, names, names);
         plan.insert(rows);
         plan.tables.add(new ImportResult.Table(name, true, rows.last() - rows.first() + 1, columns));
-        if (SqlLexer.tokens(definition.sql).stream().anyMatch(token -> token.isWord("AUTOINCREMENT"))) {
-            String literal = "'" + name.replace("'", "''") + "'";
+        if (Rowids.hasAutoincrement(definition.sql)) {
+            String literal = Token.literal(name);
             for (long last : Queries.list(
                     source, "SELECT seq FROM sqlite_sequence WHERE name = ? LIMIT 1", row -> row.getLong(1), name)) {
                 plan.run("DELETE FROM sqlite_sequence WHERE name = " + literal);

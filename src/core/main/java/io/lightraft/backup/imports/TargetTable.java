@@ -5,15 +5,13 @@ import static io.lightraft.sql.text.Token.quoted;
 import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.SqlLexer;
-import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.SchemaText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A table or view of the live database that an import fills. */
@@ -26,8 +24,6 @@ record TargetTable(String name, List<Column> columns, List<ForeignKey> foreignKe
     private static final String FOREIGN_KEYS = "SELECT k.id, k.\"table\", k.\"from\", coalesce(k.\"to\","
             + " (SELECT p.name FROM pragma_table_info(k.\"table\") p WHERE p.pk = k.seq + 1), '')"
             + " FROM pragma_foreign_key_list(?) k ORDER BY k.id, k.seq";
-
-    private static final Pattern LITERAL_WORD = Pattern.compile("(?i)null|true|false|current_(time|date|timestamp)");
 
     /** @param defaultSql an expression for its default; null if it has none */
     record Column(
@@ -63,7 +59,7 @@ record TargetTable(String name, List<Column> columns, List<ForeignKey> foreignKe
                     String.valueOf(row.get(0)),
                     String.valueOf(row.get(1)),
                     Objects.equals(row.get(2), 1L),
-                    row.get(3) instanceof String text ? expression(text) : null,
+                    row.get(3) instanceof String text ? SchemaText.defaultValue(text) : null,
                     !Objects.equals(row.get(4), 0L),
                     !Objects.equals(row.get(5), 0L)));
         }
@@ -76,16 +72,6 @@ record TargetTable(String name, List<Column> columns, List<ForeignKey> foreignKe
                     .put(String.valueOf(row.get(2)), String.valueOf(row.get(3)));
         }
         return columns.isEmpty() ? null : new TargetTable(name, columns, List.copyOf(keys.values()));
-    }
-
-    /** In a default, SQLite takes a lone name for a string. */
-    private static String expression(String defaultText) {
-        List<Token> tokens = SqlLexer.tokens(defaultText);
-        boolean isName = tokens.size() == 1
-                && tokens.get(0).isName()
-                && !Character.isDigit(defaultText.charAt(0))
-                && !LITERAL_WORD.matcher(defaultText).matches();
-        return isName ? "'" + tokens.get(0).text().replace("'", "''") + "'" : "(" + defaultText + "\n)";
     }
 
     /** Finds the column that a file means: by its name, or else ignoring case, spaces and punctuation. */

@@ -9,6 +9,7 @@ import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.nio.file.Path;
@@ -162,7 +163,7 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
                 row -> new Column(
                         column(row.getString(1)),
                         affinity(row.getString(2), row.getBoolean(5)),
-                        defaultValue(row.getString(3)),
+                        row.getString(3) == null ? "NULL" : SchemaText.defaultValue(row.getString(3)),
                         row.getInt(4) > 0),
                 table);
     }
@@ -181,66 +182,20 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
         return type.contains("real") || type.contains("floa") || type.contains("doub") ? "REAL" : "NUMERIC";
     }
 
-    /** As a default, and nowhere else, a bare name is a text. */
-    private static String defaultValue(@Nullable String declared) {
-        if (declared == null) {
-            return "NULL";
-        }
-        List<Token> tokens = SqlLexer.tokens(declared);
-        boolean isText = tokens.size() == 1
-                && tokens.get(0).isName()
-                && !declared.matches("(?i)null|true|false|current_(date|time|timestamp)");
-        return isText ? "'" + tokens.get(0).text().replace("'", "''") + "'" : "(" + declared + "\n)";
-    }
-
     private static UniqueKey uniqueKey(Connection connection, String index) throws SQLException {
-        List<String> expressions = new ArrayList<>();
-        String condition = "";
-        for (String sql : texts(
-                connection,
-                "SELECT sql FROM sqlite_schema WHERE type = 'index' AND name = ? AND sql NOT NULL",
-                index)) {
-            condition = parseIndex(sql, expressions);
-        }
+        List<String> sql = texts(
+                connection, "SELECT sql FROM sqlite_schema WHERE type = 'index' AND name = ? AND sql NOT NULL", index);
+        SchemaText.Index written = sql.isEmpty() ? SchemaText.Index.NONE : SchemaText.index(sql.get(0));
         List<KeyPart> parts = Queries.list(
                 connection,
                 "SELECT seqno, name, coll FROM pragma_index_xinfo(?) WHERE key ORDER BY seqno",
                 row -> new KeyPart(
                         row.getString(2) == null
-                                ? "(" + expressions.get(row.getInt(1)) + ")"
+                                ? "(" + written.terms().get(row.getInt(1)) + ")"
                                 : column(row.getString(2)),
                         " COLLATE " + column(row.getString(3))),
                 index);
-        return new UniqueKey(index, parts, condition);
-    }
-
-    /** Adds the indexed expressions of a CREATE INDEX to a list, and returns its WHERE clause, if any. */
-    private static String parseIndex(String sql, List<String> expressions) {
-        List<Token> tokens = SqlLexer.tokens(sql);
-        int depth = 0;
-        int first = 0;
-        for (int i = 0; i < tokens.size(); i++) {
-            Token token = tokens.get(i);
-            if (depth == 1 && (token.isOther(',') || token.isOther(')'))) {
-                boolean ordered =
-                        tokens.get(i - 1).isWord("ASC") || tokens.get(i - 1).isWord("DESC");
-                expressions.add(sql.substring(
-                        tokens.get(first).start(),
-                        tokens.get(ordered ? i - 2 : i - 1).end()));
-                first = i + 1;
-            }
-            if (token.isOther('(') && depth++ == 0) {
-                first = i + 1;
-            } else if (token.isOther(')') && --depth == 0) {
-                return i + 1 < tokens.size() && tokens.get(i + 1).isWord("WHERE")
-                        ? " "
-                                + sql.substring(
-                                        tokens.get(i + 1).start(),
-                                        tokens.get(tokens.size() - 1).end())
-                        : "";
-            }
-        }
-        return "";
+        return new UniqueKey(index, parts, written.condition() == null ? "" : " WHERE" + written.condition());
     }
 
     private static List<ForeignKey> foreignKeys(Connection connection, String table) throws SQLException {

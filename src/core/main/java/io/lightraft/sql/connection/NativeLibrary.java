@@ -1,5 +1,6 @@
 package io.lightraft.sql.connection;
 
+import io.lightraft.sql.text.Token;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -64,8 +65,8 @@ public final class NativeLibrary {
                 PreparedStatement query = any.prepareStatement(setting);
                 ResultSet present = query.executeQuery()) {
             if (!present.next()) {
-                String quoted = data.toAbsolutePath().toString().replace("'", "''");
-                any.prepareStatement(setting + "='" + quoted + "'").close();
+                String quoted = Token.literal(data.toAbsolutePath().toString());
+                any.prepareStatement(setting + "=" + quoted).close();
             }
         } catch (SQLException ignored) {
             // SQLite then picks a directory by itself.

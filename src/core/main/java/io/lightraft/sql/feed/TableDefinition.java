@@ -3,8 +3,8 @@ package io.lightraft.sql.feed;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlHead;
-import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -76,46 +76,15 @@ record TableDefinition(List<Column> columns, List<UniqueIndex> indexes, boolean 
     private static UniqueIndex index(SQLiteConnection connection, String name, boolean primary, List<Column> columns)
             throws SQLException {
         List<String> sql = definitions(connection, "type = 'index' AND sql NOT NULL", name);
-        List<String> parts = sql.isEmpty() ? List.of() : termsAndCondition(sql.get(0));
+        SchemaText.Index written = sql.isEmpty() ? SchemaText.Index.NONE : SchemaText.index(sql.get(0));
         List<Term> terms = new ArrayList<>();
         Queries.forEach(connection, "PRAGMA main.index_xinfo(" + Token.quoted(name) + ")", row -> {
             if (row.getBoolean("key")) {
                 Column column = row.getInt("cid") < 0 ? null : columns.get(row.getInt("cid"));
-                String term = column == null ? parts.get(terms.size()) : Token.quoted(column.name);
+                String term = column == null ? written.terms().get(terms.size()) : Token.quoted(column.name);
                 terms.add(new Term(column, term, row.getString("coll")));
             }
         });
-        return new UniqueIndex(primary, terms, parts.size() > terms.size() ? parts.get(terms.size()) : null);
-    }
-
-    /** Splits a CREATE INDEX into its terms, without ASC and DESC, followed by its condition if it has one. */
-    private static List<String> termsAndCondition(String sql) {
-        List<Token> tokens = SqlLexer.tokens(sql);
-        List<String> parts = new ArrayList<>();
-        int next = 0;
-        while (!tokens.get(next).isOther('(')) {
-            next++;
-        }
-        while (!tokens.get(next++).isOther(')')) {
-            int first = next;
-            for (int depth = 0; depth > 0 || !endsTerm(tokens.get(next)); next++) {
-                depth += tokens.get(next).isOther('(') ? 1 : tokens.get(next).isOther(')') ? -1 : 0;
-            }
-            Token last = tokens.get(next - 1);
-            boolean ordered = next - 1 > first && (last.isWord("ASC") || last.isWord("DESC"));
-            parts.add(sql.substring(
-                    tokens.get(first).start(),
-                    tokens.get(ordered ? next - 2 : next - 1).end()));
-        }
-        if (next < tokens.size() && tokens.get(next).isWord("WHERE")) {
-            Token last = tokens.get(tokens.size() - 1);
-            parts.add(sql.substring(
-                    tokens.get(next).end(), last.kind() == Token.Kind.SEMICOLON ? last.start() : last.end()));
-        }
-        return parts;
-    }
-
-    private static boolean endsTerm(Token token) {
-        return token.isOther(',') || token.isOther(')');
+        return new UniqueIndex(primary, terms, written.condition());
     }
 }

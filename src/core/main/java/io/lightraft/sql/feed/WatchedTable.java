@@ -3,7 +3,9 @@ package io.lightraft.sql.feed;
 import io.lightraft.sql.feed.TableDefinition.Column;
 import io.lightraft.sql.feed.TableDefinition.Term;
 import io.lightraft.sql.feed.TableDefinition.UniqueIndex;
+import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
@@ -34,9 +36,6 @@ final class WatchedTable {
 
     /** With longer column names, the triggers might exceed a connection's length limit. */
     private static final int MAX_NAMES_CHARS = 100_000;
-
-    private static final Set<String> CONSTANTS =
-            Set.of("null", "true", "false", "current_time", "current_date", "current_timestamp");
 
     final String name;
     /** The quoted columns of an identity. */
@@ -118,7 +117,7 @@ final class WatchedTable {
     }
 
     private @Nullable String freeRowidName() {
-        return Stream.of("rowid", "_rowid_", "oid")
+        return Rowids.ALIASES.stream()
                 .filter(rowid -> columns.stream()
                         .noneMatch(column -> AsciiCase.lower(column.name()).equals(rowid)))
                 .findFirst()
@@ -177,14 +176,9 @@ final class WatchedTable {
      */
     private static @Nullable String constant(Column column) {
         String fallback = column.nullReplacement();
-        List<Token> tokens = SqlLexer.tokens(fallback == null ? "" : fallback);
-        if (fallback == null || tokens.stream().anyMatch(token -> token.isOther('('))) {
-            return null;
-        }
-        // A default that is a name means that text.
-        return tokens.size() == 1 && tokens.get(0).isName() && !CONSTANTS.contains(AsciiCase.lower(fallback))
-                ? "'" + tokens.get(0).text().replace("'", "''") + "'"
-                : fallback + "\n"; // it may end with a comment
+        return fallback == null || SqlLexer.tokens(fallback).stream().anyMatch(token -> token.isOther('('))
+                ? null
+                : SchemaText.defaultValue(fallback);
     }
 
     /** Returns the names of all columns, including virtual ones. */

@@ -75,7 +75,7 @@ public final class Rowids {
     }
 
     /** Whether a table's definition has the keyword AUTOINCREMENT, and not just a name or comment with that word. */
-    static boolean hasAutoincrement(String definition) {
+    public static boolean hasAutoincrement(String definition) {
         return SqlLexer.tokens(definition).stream().anyMatch(token -> token.isWord("AUTOINCREMENT"));
     }
 }

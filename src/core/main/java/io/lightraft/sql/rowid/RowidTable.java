@@ -97,7 +97,7 @@ record RowidTable(
         String highest = "(SELECT coalesce(max(" + Token.quoted(rowid) + "), 0) FROM main." + Token.quoted(name) + ")";
         return autoincrement
                 ? "SELECT max(" + highest + ", coalesce((SELECT CAST(seq AS INTEGER) FROM main.sqlite_sequence"
-                        + " WHERE name = '" + name.replace("'", "''") + "'), 0))"
+                        + " WHERE name = " + Token.literal(name) + "), 0))"
                 : "SELECT " + highest;
     }
 }

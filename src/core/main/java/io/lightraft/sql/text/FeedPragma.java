@@ -56,7 +56,7 @@ public enum FeedPragma {
     SqlText parse(String sql, @Nullable String value) {
         String name = name().toLowerCase(Locale.ROOT);
         if (value != null) {
-            return SqlText.of("PRAGMA " + name + " = '" + value.replace("'", "''") + "'", SqlText.Kind.WRITE);
+            return SqlText.of("PRAGMA " + name + " = " + Token.literal(value), SqlText.Kind.WRITE);
         }
         String example = this == CONSUMED ? "NAME FROM TO" : "TABLE";
         return this == WATCH

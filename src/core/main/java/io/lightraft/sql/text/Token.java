@@ -40,6 +40,11 @@ public record Token(Kind kind, String source, int start, int end) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 
+    /** Quotes a text as a string literal. */
+    public static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
     public boolean isWord(String keyword) {
         return kind == Kind.WORD && end - start == keyword.length() && startsWith(keyword);
     }

@@ -5,6 +5,7 @@ import io.lightraft.sql.feed.Position;
 import io.lightraft.sql.feed.StoredChanges;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.FeedPragma;
+import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -142,8 +143,7 @@ final class FeedPages {
         return FeedException.invalid(
                 Queries.list(connection, query, row -> 1, name).isEmpty()
                         ? "no such table: " + name
-                        : "the table " + name + " is not watched. Run PRAGMA watch='" + name.replace("'", "''")
-                                + "' first");
+                        : "the table " + name + " is not watched. Run PRAGMA watch=" + Token.literal(name) + " first");
     }
 
     /**
