@@ -3,10 +3,9 @@ package io.lightraft.backup.dump;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lightraft.common.StrictUtf8;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -19,16 +18,7 @@ final class NonUtf8Text {
     private NonUtf8Text() {}
 
     static boolean isUtf8(byte[] text) {
-        return decode(text) != null;
-    }
-
-    /** Decodes UTF-8, or returns null if the bytes are not valid UTF-8. */
-    static @Nullable String decode(byte[] text) {
-        try {
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(text)).toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
+        return StrictUtf8.decode(text) != null;
     }
 
     /** Returns an SQL expression for the text that has exactly these bytes. */

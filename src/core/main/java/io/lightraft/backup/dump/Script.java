@@ -1,5 +1,6 @@
 package io.lightraft.backup.dump;
 
+import io.lightraft.common.StrictUtf8;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.guard.ShadowTables;
@@ -200,7 +201,7 @@ final class Script {
 
     private String decode(byte[] bytes) {
         line = 1 + newlinesBefore;
-        String all = NonUtf8Text.decode(bytes);
+        String all = StrictUtf8.decode(bytes);
         boolean isOld = all == null;
         if (all == null) {
             all = NonUtf8Text.rewrite(bytes);

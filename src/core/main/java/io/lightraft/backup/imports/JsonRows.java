@@ -2,9 +2,9 @@ package io.lightraft.backup.imports;
 
 import static io.lightraft.backup.imports.ImportException.shown;
 
+import io.lightraft.common.StrictUtf8;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -193,14 +193,8 @@ final class JsonRows implements RowSource {
     }
 
     private String checked(String text, JsonParser in) {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
-                if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-                    throw new ImportException(
-                            line(in), "text contains an unpaired surrogate, and can't be stored as UTF-8");
-                }
-                break;
-            }
+        if (!StrictUtf8.canEncode(text)) {
+            throw new ImportException(line(in), "text contains an unpaired surrogate, and can't be stored as UTF-8");
         }
         return text;
     }

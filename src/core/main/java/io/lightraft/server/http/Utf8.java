@@ -1,7 +1,6 @@
 package io.lightraft.server.http;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import io.lightraft.common.StrictUtf8;
 import java.nio.charset.StandardCharsets;
 
 /** Decodes clients' text as strict UTF-8. Otherwise Java's replacement characters would end up in the database. */
@@ -16,14 +15,11 @@ final class Utf8 {
      * @throws HttpError 400 if the bytes are not valid UTF-8
      */
     static String decode(byte[] text, String what) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(text))
-                    .toString();
-        } catch (CharacterCodingException e) {
+        String decoded = StrictUtf8.decode(text);
+        if (decoded == null) {
             throw HttpError.badRequest(what + " is not UTF-8. Nothing was done.");
         }
+        return decoded;
     }
 
     /** Decodes UTF-8 from a string that has one character for each byte. */

@@ -1,12 +1,13 @@
 package io.lightraft.sql.command;
 
+import io.lightraft.common.StrictUtf8;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,11 +106,8 @@ final class ValueCodec {
 
     /** @throws CharacterCodingException for half of a surrogate pair */
     static void writeText(DataOutputStream out, String text) throws IOException {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
-                StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text)); // throws for half of a pair
-                break;
-            }
+        if (!StrictUtf8.canEncode(text)) {
+            throw new MalformedInputException(1);
         }
         writeBytes(out, text.getBytes(StandardCharsets.UTF_8));
     }

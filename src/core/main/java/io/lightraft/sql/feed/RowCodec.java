@@ -2,9 +2,9 @@ package io.lightraft.sql.feed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lightraft.common.StrictUtf8;
 import io.lightraft.sql.command.Sha256;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -143,11 +143,8 @@ final class RowCodec {
     }
 
     private static Object string(byte[] bytes) {
-        try {
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException e) {
-            return new Change.InvalidText(bytes);
-        }
+        String text = StrictUtf8.decode(bytes);
+        return text != null ? text : new Change.InvalidText(bytes);
     }
 
     static byte[] encodeNames(List<String> names) {

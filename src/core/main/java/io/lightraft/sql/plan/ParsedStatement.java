@@ -1,5 +1,6 @@
 package io.lightraft.sql.plan;
 
+import io.lightraft.common.StrictUtf8;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
@@ -92,14 +93,8 @@ public record ParsedStatement(Statement statement, SqlText text) {
         if (!(value instanceof String text)) {
             return value instanceof byte[] blob ? blob.length : 0;
         }
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
-                if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-                    throw new ReplicaException.Rejected(
-                            "text contains an unpaired surrogate, and can't be stored as UTF-8");
-                }
-                break;
-            }
+        if (!StrictUtf8.canEncode(text)) {
+            throw new ReplicaException.Rejected("text contains an unpaired surrogate, and can't be stored as UTF-8");
         }
         return text.length();
     }
