@@ -81,7 +81,7 @@ public final class ChangesCommand extends RemoteCommand {
             follower.run();
         } finally {
             follower.stop();
-            remove(hook);
+            removeShutdownHook(hook);
         }
         return ExitCode.DONE;
     }
@@ -92,13 +92,5 @@ public final class ChangesCommand extends RemoteCommand {
             out.writeBytes((line + "\n").getBytes(UTF_8));
         }
         return !out.checkError();
-    }
-
-    private static void remove(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            // It is running.
-        }
     }
 }

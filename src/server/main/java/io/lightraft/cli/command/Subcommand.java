@@ -109,4 +109,12 @@ public abstract class Subcommand {
         }
         return shown;
     }
+
+    protected static void removeShutdownHook(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // A signal is ending the process, so the hook is running.
+        }
+    }
 }

@@ -115,16 +115,8 @@ public final class SqlCommand extends RemoteCommand {
                 throw e;
             } finally {
                 stream.close();
-                removeHook(hook);
+                removeShutdownHook(hook);
             }
-        }
-    }
-
-    private static void removeHook(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            // A signal is ending the process.
         }
     }
 
