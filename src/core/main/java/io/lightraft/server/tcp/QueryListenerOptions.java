@@ -15,7 +15,4 @@ public record QueryListenerOptions(
         int maxSessions,
         long writeTimeoutMillis,
         long statementTimeoutMillis,
-        long shutdownGraceMillis) {
-
-    public static final QueryListenerOptions DEFAULT = new QueryListenerOptions(40 << 20, 1000, 10_000, 30_000, 5_000);
-}
+        long shutdownGraceMillis) {}
