@@ -140,12 +140,8 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
      * long values. Must not be called while the connection is being closed.
      */
     void enforceDeadline() {
-        try {
-            if (isOverdue()) {
-                connection.getDatabase().interrupt();
-            }
-        } catch (SQLException e) {
-            log.debug("Failed to interrupt a read connection to SQLite", e);
+        if (isOverdue()) {
+            SqliteConnections.interrupt(connection);
         }
     }
 

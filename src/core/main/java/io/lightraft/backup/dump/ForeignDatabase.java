@@ -133,7 +133,7 @@ final class ForeignDatabase {
         DeterministicFunctions ofNodes = new DeterministicFunctions(connection, limits.maxValueBytes(), rules);
         functions.add(ofNodes);
         ofNodes.use(System.currentTimeMillis(), 0, 0);
-        session.setCanceller(() -> ScriptedDatabase.interrupt(connection));
+        session.setCanceller(() -> SqliteConnections.interrupt(connection));
     }
 
     /**

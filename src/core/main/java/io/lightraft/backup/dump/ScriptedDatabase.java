@@ -6,6 +6,7 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.function.DeterministicFunctions;
@@ -83,20 +84,12 @@ final class ScriptedDatabase {
                         new DeterministicFunctions(connection, limits.maxValueBytes(), Rules.NEWEST)) {
             functions.use(
                     System.currentTimeMillis(), ThreadLocalRandom.current().nextLong(), 0);
-            session.setCanceller(() -> interrupt(connection));
+            session.setCanceller(() -> SqliteConnections.interrupt(connection));
             return new ScriptedDatabase(connection, script).run();
         } catch (SQLException e) {
             throw new IOException("can't build a database from the script: " + SqlErrors.message(e), e);
         } finally {
             session.setCanceller(null);
-        }
-    }
-
-    static void interrupt(SQLiteConnection connection) {
-        try {
-            connection.getDatabase().interrupt();
-        } catch (SQLException e) {
-            // The connection is closed, so there is nothing to interrupt.
         }
     }
 
@@ -145,11 +138,8 @@ final class ScriptedDatabase {
     }
 
     private boolean has(String table) throws SQLException {
-        try (PreparedStatement select =
-                connection.prepareStatement("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?")) {
-            select.setString(1, table);
-            return select.executeQuery().next();
-        }
+        String query = "SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?";
+        return !Queries.list(connection, query, row -> 1, table).isEmpty();
     }
 
     /** Refuses a statement that is too large to prepare, because SQLite can't be interrupted while it prepares one. */

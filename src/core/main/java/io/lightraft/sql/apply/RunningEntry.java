@@ -4,6 +4,7 @@ import io.lightraft.node.api.state.ApplyActivity;
 import io.lightraft.node.api.state.ApplyActivity.Obstacle;
 import io.lightraft.sql.apply.EntryRunner.DecodedEntry;
 import io.lightraft.sql.command.Command;
+import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -72,12 +73,8 @@ final class RunningEntry {
             return;
         }
         cancelled = true;
-        try {
-            if (interruptible != null) {
-                interruptible.connection().getDatabase().interrupt();
-            }
-        } catch (SQLException e) {
-            // The connection is closed, so nothing runs.
+        if (interruptible != null) {
+            SqliteConnections.interrupt(interruptible.connection());
         }
     }
 

@@ -18,6 +18,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.function.MathFingerprint;
@@ -274,11 +275,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     @Override
     public void interrupt() {
-        try {
-            database.writer().connection().getDatabase().interrupt();
-        } catch (SQLException e) {
-            // The connection is closed, so there is nothing to interrupt.
-        }
+        SqliteConnections.interrupt(database.writer().connection());
     }
 
     /**

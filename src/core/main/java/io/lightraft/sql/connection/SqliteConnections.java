@@ -228,6 +228,15 @@ public final class SqliteConnections {
         }
     }
 
+    /** Interrupts the running statement, if any. May be called by any thread. */
+    public static void interrupt(SQLiteConnection connection) {
+        try {
+            connection.getDatabase().interrupt();
+        } catch (SQLException e) {
+            // The connection is closed, so nothing runs.
+        }
+    }
+
     /** A step of SQLite's program for a statement. */
     public record Instruction(String opcode, int p3, String p4, int p5) {}
 

@@ -9,6 +9,7 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
@@ -202,11 +203,7 @@ final class TransactionConnection {
     /** Interrupts the running statement, if any. May be called by any thread. */
     void interrupt() {
         broken = true; // never reuse it: a late interrupt could hit the next transaction
-        try {
-            writer.connection().getDatabase().interrupt();
-        } catch (SQLException e) {
-            // It is closed, so nothing runs.
-        }
+        SqliteConnections.interrupt(writer.connection());
     }
 
     /** Rolls back the SQLite transaction, if there is one. */
