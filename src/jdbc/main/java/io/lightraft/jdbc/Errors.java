@@ -109,12 +109,16 @@ final class Errors {
                 case TIMED_OUT:
                     return timedOut(e);
                 case CANCELLED:
-                    return new SQLTimeoutException(ServerError.CANCELLED.message(), "57014", 9, e);
+                    return cancelled(e);
                 default:
             }
         }
         return new SQLTransientConnectionException(
                 "Connection failed. Nothing was done: " + e.getMessage(), "08001", e);
+    }
+
+    static SQLException cancelled(IOException e) {
+        return new SQLTimeoutException(ServerError.CANCELLED.message(), "57014", 9, e);
     }
 
     static SQLException timedOut(IOException e) {

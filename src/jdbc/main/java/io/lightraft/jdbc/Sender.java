@@ -219,6 +219,9 @@ final class Sender {
         }
 
         private SQLException notDone(Result result) {
+            if (result == Result.NOT_SENT && call.isCancelled()) {
+                return Errors.cancelled(cause());
+            }
             return result == Result.NOT_SENT && call.deadline().hasPassed()
                     ? Errors.timedOut(cause())
                     : Errors.notDone(cause());
