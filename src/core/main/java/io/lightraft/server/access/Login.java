@@ -12,16 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 
 /** Checks the logins of clients: a name with a password, or a token. Thread-safe. */
 public final class Login {
 
     private static final Logger log = LoggerFactory.getLogger(Login.class);
     private static final int MAX_REMEMBERED = 10_000;
-
-    /** A dummy hash for unknown names, so that they take as long to check as a wrong password. */
-    private static final String NO_HASH = "$2a$10$" + ".".repeat(53);
 
     /**
      * The cached result of a login. It is valid as long as the stored user and token stay the same.
@@ -41,7 +37,6 @@ public final class Login {
             @Nullable User user) {}
 
     private final Users users;
-    private final BCryptPasswordEncoder bcrypt = new BCryptPasswordEncoder();
 
     private final LoginThrottle guesses = new LoginThrottle();
     /** The results of earlier checks, by a quick hash of the login: bcrypt takes 0.1 s on purpose. */
@@ -138,8 +133,7 @@ public final class Login {
         if (first != null && name.equals(Users.FIRST) && isSame(first, password)) {
             return new User(name, UserRole.ADMIN);
         }
-        String hash = user == null ? null : user.passwordHash();
-        boolean right = bcrypt.matches(password, hash == null ? NO_HASH : hash) && hash != null;
+        boolean right = users.matches(password, user == null ? null : user.passwordHash());
         if (!right) {
             failed(name, address);
         }

@@ -35,6 +35,8 @@ public final class Users {
     private static final String TOKEN = "token/";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
     private static final int MIN_PASSWORD = 8;
+    static final int BCRYPT_COST = 10;
+
     /** The longest password. Bcrypt ignores further bytes. */
     private static final int MAX_PASSWORD_BYTES = 72;
 
@@ -90,7 +92,10 @@ public final class Users {
     private final BooleanSupplier isBlank;
     private final Registrar registrar;
     private final @Nullable String firstPassword;
-    private final BCryptPasswordEncoder bcrypt = new BCryptPasswordEncoder();
+    private final BCryptPasswordEncoder bcrypt;
+    /** A dummy hash for unknown names, so that they take as long to check as a wrong password. */
+    private final String noHash;
+
     private final SecureRandom random = new SecureRandom();
     private final SessionTokens sessions = new SessionTokens(this, Clock.systemUTC());
     /** How many statements are running, for each user that has limits. */
@@ -110,10 +115,27 @@ public final class Users {
             BooleanSupplier isBlank,
             Registrar registrar,
             @Nullable String firstPassword) {
+        this(registry, isBlank, registrar, firstPassword, BCRYPT_COST);
+    }
+
+    /** @param bcryptCost the logarithm of the rounds for new hashes */
+    Users(
+            Supplier<Map<String, String>> registry,
+            BooleanSupplier isBlank,
+            Registrar registrar,
+            @Nullable String firstPassword,
+            int bcryptCost) {
+        this.bcrypt = new BCryptPasswordEncoder(bcryptCost);
+        this.noHash = "$2a$" + (bcryptCost < 10 ? "0" : "") + bcryptCost + "$" + ".".repeat(53);
         this.registry = registry;
         this.isBlank = isBlank;
         this.registrar = registrar;
         this.firstPassword = firstPassword;
+    }
+
+    /** Checks a password against a stored hash. Without a hash it fails, and takes as long. */
+    boolean matches(String password, @Nullable String hash) {
+        return bcrypt.matches(password, hash == null ? noHash : hash) && hash != null;
     }
 
     private Accounts accounts() {

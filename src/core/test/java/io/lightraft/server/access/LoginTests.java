@@ -238,6 +238,8 @@ class LoginTests {
 
     @Test
     void manyRequestsWithOnePasswordCostOneHash() {
+        Users users = TestUsers.of("first password", Users.BCRYPT_COST);
+        Login login = new Login(users);
         users.save("ann", UserRole.READ, "correct horse", TIMEOUT);
         users.save("bob", UserRole.READ, "battery staple", TIMEOUT);
         login.byHeader(basic("bob", "battery staple"), HERE); // also warms up the JIT

@@ -8,9 +8,16 @@ import org.jspecify.annotations.Nullable;
 /** Users whose registry is not replicated. */
 public final class TestUsers {
 
+    /** A check takes 2 ms instead of 100. */
+    private static final int LOWEST_BCRYPT_COST = 4;
+
     private TestUsers() {}
 
     public static Users of(@Nullable String firstPassword) {
+        return of(firstPassword, LOWEST_BCRYPT_COST);
+    }
+
+    static Users of(@Nullable String firstPassword, int bcryptCost) {
         AtomicReference<Map<String, String>> registry = new AtomicReference<>(Map.of());
         return new Users(
                 registry::get,
@@ -23,6 +30,7 @@ public final class TestUsers {
                     }
                     registry.set(next);
                 },
-                firstPassword);
+                firstPassword,
+                bcryptCost);
     }
 }
