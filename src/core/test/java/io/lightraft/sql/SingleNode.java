@@ -138,7 +138,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
         }
         readIndexes++;
         catchUp();
-        return CompletableFuture.completedFuture(machine.applied().index());
+        return CompletableFuture.completedFuture(machine.appliedIndex());
     }
 
     @Override

@@ -51,7 +51,7 @@ public record RegisterModel<V>()
 
     @Override
     public boolean readOnly(Input<V> input, @Nullable Output<V> output) {
-        return input instanceof Read || new Done<V>(false).equals(output);
+        return input instanceof Read || output instanceof Done<V> answer && !answer.done();
     }
 
     private static <V> Optional<Value<V>> after(Value<V> next, Output<V> right, @Nullable Output<V> seen) {

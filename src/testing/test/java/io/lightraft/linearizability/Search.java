@@ -140,8 +140,8 @@ final class Search<S, I, O> {
         }
         for (int i : timeline.pending.get(at.next())) {
             Operation<I, O> operation = timeline.answered.get(i);
-            if (model.readOnly(operation.input(), operation.output())
-                    && !at.placed().get(timeline.slot[i])
+            if (!at.placed().get(timeline.slot[i])
+                    && model.readOnly(operation.input(), operation.output())
                     && after(at, operation).isPresent()) {
                 return i;
             }

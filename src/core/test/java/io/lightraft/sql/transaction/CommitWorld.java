@@ -204,7 +204,7 @@ final class CommitWorld
     }
 
     private void deliver() {
-        int applied = (int) home.applied().index();
+        int applied = (int) home.appliedIndex();
         if (!cutOff && applied < log.size()) {
             home.apply(List.copyOf(log.subList(applied, log.size())));
         }
