@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
@@ -24,6 +25,8 @@ public final class LocalCluster implements AutoCloseable {
 
     public final ClusterFiles files;
     private final Map<Integer, Launcher> running = new HashMap<>();
+    /** One client for each run of a node, as each has a thread and its connections end with the run. */
+    private final Map<Integer, HttpSql> clients = new ConcurrentHashMap<>();
 
     LocalCluster(Path directory, int statementTimeoutMillis) {
         this(new ClusterFiles(directory, statementTimeoutMillis));
@@ -48,6 +51,7 @@ public final class LocalCluster implements AutoCloseable {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         Launcher launcher = new Launcher(new PrintStream(errors));
         running.put(node, launcher);
+        clients.remove(node);
         String[] arguments = {"--node.index=" + node, "--lightraft.config=" + toml};
         assertThat(launcher.start(arguments, name -> null))
                 .as("node %d: %s", node, errors)
@@ -58,6 +62,7 @@ public final class LocalCluster implements AutoCloseable {
         Launcher launcher = running.remove(node);
         if (launcher != null) {
             launcher.stop();
+            clients.remove(node);
         }
     }
 
@@ -66,7 +71,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     public HttpSql http(int node) {
-        return new HttpSql(files.http(node));
+        return clients.computeIfAbsent(node, index -> new HttpSql(files.http(index)));
     }
 
     NcClient nc(int node) throws IOException {

@@ -26,13 +26,13 @@ final class NodeProcess {
     static final List<String> ANNOUNCED = List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS");
 
     final int node;
-    private final ClusterFiles files;
+    final HttpSql http;
     private final File output;
     private final File errors;
     private final Process process;
 
     private NodeProcess(ClusterFiles files, int node, Path toml, List<String> program) throws IOException {
-        this.files = files;
+        this.http = new HttpSql(files.http(node));
         this.node = node;
         // Each run has its own output files, so the output of earlier runs is kept.
         this.output = File.createTempFile("node-" + node + "-", ".out", files.directory.toFile());
@@ -83,7 +83,7 @@ final class NodeProcess {
 
     boolean isReady() {
         try {
-            return new HttpSql(files.http(node)).get("/readyz").status() == 200;
+            return http.get("/readyz").status() == 200;
         } catch (IOException noAnswer) {
             return false;
         }

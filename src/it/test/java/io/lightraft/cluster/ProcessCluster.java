@@ -60,7 +60,7 @@ final class ProcessCluster {
     }
 
     HttpSql http(int node) {
-        return new HttpSql(files.http(node));
+        return nodes[node] == null ? new HttpSql(files.http(node)) : nodes[node].http;
     }
 
     NcClient nc(int node) throws IOException {
