@@ -75,16 +75,20 @@ public final class OtherProject {
         return classPath;
     }
 
-    /** Runs a command and returns its standard output, without its standard error. */
-    public String run(String... command) throws IOException, InterruptedException {
+    /** Runs Java and returns its standard output, without its standard error. */
+    public String java(String... arguments) throws IOException, InterruptedException {
+        return run(ChildJvm.java(arguments));
+    }
+
+    private String run(List<String> command) throws IOException, InterruptedException {
         File errors = folder.resolve("errors.txt").toFile();
-        Process process = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectError(errors)
-                .start();
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(folder.toFile()).redirectError(errors);
+        builder.environment().merge("MAVEN_OPTS", " -XX:TieredStopAtLevel=1", String::concat);
+        Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor())
-                .as("%s: %s%s", List.of(command), output, Files.readString(errors.toPath()))
+                .as("%s: %s%s", command, output, Files.readString(errors.toPath()))
                 .isZero();
         return output.strip();
     }
@@ -122,7 +126,7 @@ public final class OtherProject {
                 folder.resolve("pom.xml").toString(),
                 "-Dmaven.repo.local=" + repository));
         command.addAll(List.of(goals));
-        run(command.toArray(new String[0]));
+        run(command);
     }
 
     private static String firstIn(Path file, String pattern) throws IOException {

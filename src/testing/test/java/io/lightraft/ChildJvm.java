@@ -19,7 +19,7 @@ public final class ChildJvm {
 
     private ChildJvm() {}
 
-    /** Returns {@code java} with these options. */
+    /** Returns {@code java} with these options or arguments. */
     public static List<String> java(String... options) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lightraft.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -47,15 +48,8 @@ public final class StepByStep {
      * @return a copy of the directory from before each step; the copies are next to the directory
      */
     public static List<Path> run(Class<?> program, Path data) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx128m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        program.getName(),
-                        data.toString())
+        Process process = new ProcessBuilder(ChildJvm.java(
+                        "-Xmx128m", "-cp", System.getProperty("java.class.path"), program.getName(), data.toString()))
                 .redirectErrorStream(true)
                 .start();
         List<Path> stops = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.ChildJvm;
 import io.lightraft.jdbc.Driver;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,15 +75,8 @@ class ListenerKillIT {
     }
 
     private Process start(String url, String name) throws IOException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ListenerApplication.class.getName(),
-                        url,
-                        name)
+        Process process = new ProcessBuilder(ChildJvm.java(
+                        "-cp", System.getProperty("java.class.path"), ListenerApplication.class.getName(), url, name))
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(name).toFile())
                 .start();

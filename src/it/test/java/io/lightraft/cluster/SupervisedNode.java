@@ -1,12 +1,12 @@
 package io.lightraft.cluster;
 
+import io.lightraft.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -29,12 +29,7 @@ final class SupervisedNode {
      */
     SupervisedNode(ClusterFiles files, int node, Path classes, String... options) {
         output = files.directory.resolve("node-" + node + ".log").toFile();
-        command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED"));
-        command.addAll(List.of(options));
+        command = ChildJvm.java(options);
         command.addAll(List.of(
                 "-cp",
                 classes + File.pathSeparator + withoutTests(),

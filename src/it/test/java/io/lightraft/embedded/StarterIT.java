@@ -73,15 +73,14 @@ class StarterIT {
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(null, null, null, "-d", classes.toString(), "-cp", libraries, source.toString()))
                 .isZero();
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classPath = classes + File.pathSeparator + libraries;
 
         for (int run = 1; run <= 2; run++) {
-            String output = shop.run(java, "-cp", classPath, "shop.Shop");
+            String output = shop.java("-cp", classPath, "shop.Shop");
             assertThat(output).contains("stock " + run).containsOnlyOnce("configured ");
         }
         String withPort = "--lightraft.http-port=" + Ports.free(1).get(0); // served without Spring MVC
-        assertThat(shop.run(java, "-cp", classPath, "shop.Shop", withPort))
+        assertThat(shop.java("-cp", classPath, "shop.Shop", withPort))
                 .contains("stock 3")
                 .doesNotContain("Exception", "Error", "WARN");
         assertThat(project.resolve("data")).isDirectoryContaining("glob:**.sqlite");

@@ -40,9 +40,8 @@ class DriverJarIT {
 
         assertThat(classPath).doesNotContain(File.pathSeparator);
         Files.writeString(project.resolve("Main.java"), MAIN);
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         try (OneNode node = new OneNode(project)) {
-            assertThat(other.run(java, "-cp", classPath, "Main.java", node.url)).startsWith("hello from 3.");
+            assertThat(other.java("-cp", classPath, "Main.java", node.url)).startsWith("hello from 3.");
         }
     }
 }

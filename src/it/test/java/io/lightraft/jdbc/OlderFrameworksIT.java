@@ -68,10 +68,8 @@ class OlderFrameworksIT {
                   {addDefaultValue: {tableName: Visit, columnName: earlier_id, defaultValueNumeric: 1}},
                   {addUniqueConstraint: {tableName: Visit, columnNames: t}}]}}]
                 """);
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         try (OneNode node = new OneNode(project)) {
-            String output = other.run(
-                    java,
+            String output = other.java(
                     "-Duser.timezone=Asia/Tokyo",
                     "-Dliquibase.analytics.enabled=false",
                     "-cp",

@@ -39,7 +39,7 @@ final class Pod {
                         "ip", "netns", "exec", namespace, START_SCRIPT, "--lightraft.config=" + toml)
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(output.toFile()));
-        builder.environment().put("JDK_JAVA_OPTIONS", "-Xmx256m");
+        builder.environment().put("JDK_JAVA_OPTIONS", "-Xmx256m -XX:TieredStopAtLevel=1");
         builder.environment().put("HOSTNAME", "lightraft-" + index);
         process = builder.start();
     }

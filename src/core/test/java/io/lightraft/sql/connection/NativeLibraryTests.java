@@ -2,6 +2,7 @@ package io.lightraft.sql.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,13 +34,12 @@ class NativeLibraryTests {
         Path first = Files.createDirectory(directory.resolve("Jörg's data"));
         Path second = Files.createDirectory(directory.resolve("other data"));
 
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Process process = new ProcessBuilder(ChildJvm.java(
                         "-cp",
                         System.getProperty("java.class.path"),
                         NativeLibraryTests.class.getName(),
                         first.toString(),
-                        second.toString())
+                        second.toString()))
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
 

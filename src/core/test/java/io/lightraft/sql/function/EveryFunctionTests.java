@@ -3,6 +3,7 @@ package io.lightraft.sql.function;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.lightraft.ChildJvm;
 import io.lightraft.sql.command.Rules;
 import java.io.File;
 import java.io.IOException;
@@ -178,13 +179,12 @@ class EveryFunctionTests {
     }
 
     private String elsewhere(Map<String, String> environment, int pairs) throws IOException {
-        ProcessBuilder survey = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        ProcessBuilder survey = new ProcessBuilder(ChildJvm.java(
                 "-cp",
                 System.getProperty("java.class.path"),
                 FunctionSurvey.class.getName(),
                 pairs == 0 ? "fingerprint" : "writer",
-                String.valueOf(pairs));
+                String.valueOf(pairs)));
         survey.environment().putAll(environment);
         survey.redirectError(new File(directory.toFile(), "errors"));
         return new String(survey.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);

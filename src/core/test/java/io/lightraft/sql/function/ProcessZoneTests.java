@@ -2,9 +2,9 @@ package io.lightraft.sql.function;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -46,12 +46,11 @@ class ProcessZoneTests {
     @ParameterizedTest
     @CsvSource({"UTC, true", "Europe/London, false"})
     void readersAnswerInUtc(String zone, boolean isUtc) throws IOException {
-        ProcessBuilder process = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        ProcessBuilder process = new ProcessBuilder(ChildJvm.java(
                 "-Duser.timezone=Asia/Tokyo", // only Java uses this setting
                 "-cp",
                 System.getProperty("java.class.path"),
-                ProcessZoneTests.class.getName());
+                ProcessZoneTests.class.getName()));
         process.environment().put("TZ", zone);
         process.redirectError(ProcessBuilder.Redirect.DISCARD);
         String output = new String(process.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);

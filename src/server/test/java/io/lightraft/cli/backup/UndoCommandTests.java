@@ -3,6 +3,7 @@ package io.lightraft.cli.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.ChildJvm;
 import io.lightraft.backup.save.SavedCluster;
 import io.lightraft.cli.Commands;
 import java.io.ByteArrayOutputStream;
@@ -96,17 +97,14 @@ class UndoCommandTests {
             cluster.save();
         }
         Path script = other.resolve("undo.sql");
-        Process undo = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Process undo = new ProcessBuilder(ChildJvm.java(
                         "-Xmx48m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         "io.lightraft.Lightraft",
                         "undo",
                         other.resolve("backup").toString(),
-                        "" + deleted)
+                        "" + deleted))
                 .redirectOutput(script.toFile())
                 .start();
 

@@ -3,10 +3,10 @@ package io.lightraft.node.storage.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lightraft.ChildJvm;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** A full disk is recognized by the C library's error message, which depends on the locale of the process. */
@@ -44,11 +44,7 @@ class DiskFullExceptionTests {
 
     private static String meet(String locale) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                FullDisk.class.getName());
+                ChildJvm.java("-cp", System.getProperty("java.class.path"), FullDisk.class.getName()));
         builder.environment().put("LC_ALL", locale);
         builder.environment().remove("LANGUAGE");
         Process process = builder.redirectErrorStream(true).start();
