@@ -47,6 +47,8 @@
     <!-- The last CodeMirror series that needs no bundler. -->
     <codemirror.version>5.65.19</codemirror.version>
     <uplot.version>1.6.30</uplot.version>
+    <!-- Boot brings 6.0, which runs parallel tests only in a ForkJoinPool. -->
+    <junit-jupiter.version>6.1.3</junit-jupiter.version>
     <archunit.version>1.5.1</archunit.version>
     <!-- The last version that runs on JDK 17. -->
     <error-prone.version>2.42.0</error-prone.version>
@@ -65,10 +67,11 @@
     <excludedGroups>thorough</excludedGroups>
     <!-- Whether generated tests try all of their seeds, or a few. -->
     <thorough>false</thorough>
-    <!-- The quick build ends before the JVM's C2 compiler pays off. This saves a quarter of the work. -->
-    <test.jvmArguments>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</test.jvmArguments>
-    <!-- How many test classes run at once, each in its own process. Most wait half the time for timeouts and disks. -->
-    <test.forks>4</test.forks>
+    <!-- Most tests end before the JVM's C2 compiler pays off. -->
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- Each module's tests share one JVM: see junit-platform.properties in src/testing. -->
+    <argLine>${native-access} ${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmn512m
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
     <!-- A named test is in only one of the modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -267,8 +270,6 @@
             <exclude>${integration.tests}</exclude>
           </excludes>
           <workingDirectory>${root}</workingDirectory>
-          <argLine>${native-access} ${test.jvmArguments}</argLine>
-          <forkCount>${test.forks}</forkCount>
           <systemPropertyVariables>
             <thorough>${thorough}</thorough>
           </systemPropertyVariables>
@@ -281,8 +282,6 @@
             <include>${integration.tests}</include>
           </includes>
           <workingDirectory>${root}</workingDirectory>
-          <argLine>${native-access} ${test.jvmArguments}</argLine>
-          <forkCount>${test.forks}</forkCount>
           <systemPropertyVariables>
             <thorough>${thorough}</thorough>
           </systemPropertyVariables>
@@ -370,9 +369,7 @@
       <properties>
         <excludedGroups/>
         <thorough>true</thorough>
-        <test.jvmArguments/>
-        <!-- Long simulations leave no processor idle. -->
-        <test.forks>2</test.forks>
+        <test.compiler/>
       </properties>
     </profile>
   </profiles>

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Constants;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,7 @@ class SkippedTestsTests {
                                         selectClass(Methods.class),
                                         selectClass(AbortsBeforeAll.class),
                                         selectClass(DisabledClass.class))
+                                .configurationParameter(Constants.PARALLEL_EXECUTION_ENABLED_PROPERTY_NAME, "false")
                                 .build(),
                         new SkippedTests(lines::add));
 

@@ -2,6 +2,7 @@ package io.lightraft.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.TestOutput;
 import io.lightraft.app.meter.CertificateMeters;
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
@@ -19,9 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(TestOutput.class)
 class CertificateWatchTests {
 
     @TempDir

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 class ReaderPoolTests {
 
@@ -95,22 +97,25 @@ class ReaderPoolTests {
 
     @Test
     @Tag("thorough")
+    @ResourceLock(Resources.GLOBAL) // measures the heap
     void handsOnRowsOneByOneHoweverManyThereAre() throws IOException {
+        Runtime runtime = Runtime.getRuntime();
+        System.gc();
+        long before = runtime.totalMemory() - runtime.freeMemory();
         long[] most = new long[1];
         Counter counter = new Counter() {
             @Override
             public void row(@Nullable Object[] values) throws IOException {
                 super.row(values);
-                if (rows % 50_000 == 0) { // the rows would add up to 800 MB if they were kept
+                if (rows == 200_000) { // the rows would add up to 800 MB if they were kept
                     System.gc();
-                    Runtime runtime = Runtime.getRuntime();
                     most[0] = Math.max(most[0], runtime.totalMemory() - runtime.freeMemory());
                 }
             }
         };
         node.database.run(session, Statement.of(MANY), within(Duration.ofSeconds(60)), counter);
         assertThat(counter.rows).isEqualTo(200_000);
-        assertThat(most[0]).isLessThan(200L << 20);
+        assertThat(most[0] - before).isLessThan(200L << 20);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.TestOutput;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.RequestLog.Outcome;
 import io.lightraft.sql.RequestLog.Purpose;
@@ -23,9 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(TestOutput.class)
 class RequestLogTests {
 
     private static final Duration SHORT = Duration.ofMillis(10);

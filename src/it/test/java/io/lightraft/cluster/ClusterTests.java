@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.TestOutput;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,11 +18,10 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.JsonNode;
 
 /** Three nodes in one process, over real HTTP and real files. */
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(TestOutput.class)
 class ClusterTests {
 
     private static final String TIMEOUT = "&timeout=2s";

@@ -95,6 +95,7 @@ class ConcurrentTransactionTests {
         a.ask("BEGIN CONCURRENT");
         a.ask("SELECT v FROM t WHERE id = 1");
         b.ask("UPDATE t SET v = 11 WHERE id = 1");
+        cluster.awaitSameIndex(); // or the leader finds the conflict only at COMMIT
 
         assertThat(a.ask("UPDATE t SET v = 0")).contains("conflict with another write", "SELECT v FROM t WHERE id = 1");
         assertThat(a.ask("DELETE FROM t")).contains("not run");

@@ -6,8 +6,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A cluster and a browser that the tests of a class share. No test may violate the content security policy. */
+@ResourceLock("the static fields of ConsoleCluster")
 abstract class ConsoleCluster {
 
     @TempDir

@@ -2,10 +2,7 @@ package io.lightraft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.lightraft.TestOutput;
 import io.lightraft.server.OpenApiDocument;
 import io.lightraft.server.OpenApiDocument.Operation;
 import java.io.IOException;
@@ -17,8 +14,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
+import org.springframework.boot.test.system.CapturedOutput;
 
 /** A client's mistake is reported to the client, and never fills the node's log. */
 @Tag("thorough")
@@ -44,10 +42,8 @@ class MalformedRequestsTests {
     private Path directory;
 
     @Test
-    void getNoErrorOfTheServerAndNoStackTraceAtAnyDoor() throws Exception {
-        Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.start();
+    @ExtendWith(TestOutput.class)
+    void getNoErrorOfTheServerAndNoStackTraceAtAnyDoor(CapturedOutput log) throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, 5_000)) {
             cluster.startAll();
             int leader = cluster.awaitLeader();
@@ -64,7 +60,7 @@ class MalformedRequestsTests {
                                     "POST /v3/cursor",
                                     "POST /"))
                     .toList();
-            root.addAppender(log);
+            int start = log.getOut().length();
             for (int node : List.of(leader, (leader + 1) % ClusterFiles.NODES)) {
                 for (String line : lines) {
                     for (String mistake : MISTAKES) {
@@ -75,12 +71,7 @@ class MalformedRequestsTests {
                     }
                 }
             }
-            assertThat(log.list)
-                    .filteredOn(event -> event.getThrowableProxy() != null
-                            || event.getLevel().isGreaterOrEqual(Level.WARN))
-                    .isEmpty();
-        } finally {
-            root.detachAppender(log);
+            assertThat(log.getOut().substring(start)).doesNotContain(" WARN ", " ERROR ", "\tat ");
         }
     }
 

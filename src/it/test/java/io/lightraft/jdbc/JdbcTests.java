@@ -33,8 +33,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests how a connection behaves for a program. */
+@ResourceLock("the static fields of JdbcTests")
 class JdbcTests {
 
     @TempDir

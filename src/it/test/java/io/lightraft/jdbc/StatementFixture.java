@@ -16,8 +16,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** One node for a test class, and a connection to an empty schema for each test. */
+@ResourceLock("the static fields of StatementFixture")
 abstract class StatementFixture {
 
     static OneNode node;

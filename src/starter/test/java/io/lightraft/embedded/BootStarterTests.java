@@ -2,6 +2,8 @@ package io.lightraft.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.ChildJvm;
+import io.lightraft.TestOutput;
 import io.lightraft.embedded.actuator.LightraftActuatorAutoConfiguration;
 import io.lightraft.jdbc.EmbeddedDataSource;
 import jakarta.persistence.EntityManagerFactory;
@@ -29,7 +31,6 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
@@ -88,7 +89,7 @@ class BootStarterTests {
     record NodeUser(ObjectProvider<EmbeddedNode> node) {}
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
+    @ExtendWith(TestOutput.class)
     void setsDefaultsLogsOneLineAndAddsNoFunctionBeans(CapturedOutput output) {
         application.run(context -> {
             assertThat(context.getEnvironment().getProperty(DEFAULT)).isEqualTo("SQLITE");
@@ -194,14 +195,12 @@ class BootStarterTests {
     @Test
     @Tag("thorough")
     void exitOnRefreshWaitsForTheApplicationsContext() throws Exception {
-        Process training = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
+        Process training = new ProcessBuilder(ChildJvm.java(
                         "-Dspring.context.exit=onRefresh",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Training.class.getName(),
-                        directory.toString())
+                        directory.toString()))
                 .redirectErrorStream(true)
                 .start();
 

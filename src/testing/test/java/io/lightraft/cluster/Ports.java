@@ -5,39 +5,51 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 
-/** Finds free ports that stay free while a node is down: they are below the range for outgoing connections. */
+/**
+ * Finds free ports that stay free while a node is down: they are below the range for outgoing connections, and no other
+ * test gets them.
+ */
 public final class Ports {
 
-    private static final int LOWEST = 10_000;
+    /** Above all ports that browsers block. */
+    private static final int LOWEST = 11_000;
+
     private static final int MAX_PORT = 32_000;
-    private static final int BLOCKED_BY_BROWSERS = 10_080;
+    private static final int RANGE = 3_000;
 
-    /** How many ports each test process has. Processes run in parallel, and must not take a stopped node's port. */
-    private static final int RANGE = 2_000;
+    /** Holds the first port of this process's range, so that other test processes take another range. */
+    private static final ServerSocket CLAIM = claimRange();
 
-    private static final int FIRST =
-            LOWEST + (int) (ProcessHandle.current().pid() % ((MAX_PORT - LOWEST) / RANGE)) * RANGE;
+    private static int handedOut;
 
     private Ports() {}
 
-    public static List<Integer> free(int count) {
+    public static synchronized List<Integer> free(int count) {
         List<Integer> ports = new ArrayList<>();
         while (ports.size() < count) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST, FIRST + RANGE);
-            if (port != BLOCKED_BY_BROWSERS && !ports.contains(port) && isFree(port)) {
-                ports.add(port);
+            int port = CLAIM.getLocalPort() + 1 + handedOut++ % (RANGE - 1);
+            try (ServerSocket socket = bind(port)) {
+                ports.add(socket.getLocalPort());
+            } catch (IOException taken) {
+                // Try the next one.
             }
         }
         return ports;
     }
 
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
-            return socket.isBound();
-        } catch (IOException taken) {
-            return false;
+    private static ServerSocket claimRange() {
+        for (int first = LOWEST; first + RANGE <= MAX_PORT; first += RANGE) {
+            try {
+                return bind(first);
+            } catch (IOException taken) {
+                // Try the next one.
+            }
         }
+        throw new IllegalStateException("other test processes hold all port ranges");
+    }
+
+    private static ServerSocket bind(int port) throws IOException {
+        return new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"));
     }
 }

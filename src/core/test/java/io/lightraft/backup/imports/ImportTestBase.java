@@ -25,8 +25,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** One node for all tests of a class. At the end, a second node applies the whole log and must agree. */
+@ResourceLock("the static fields of ImportTestBase")
 abstract class ImportTestBase {
 
     @TempDir

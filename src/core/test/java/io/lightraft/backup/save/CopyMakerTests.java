@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** Tests making copies with the real helper process that runs beside a node. */
 @Tag("thorough")
@@ -92,6 +94,7 @@ class CopyMakerTests {
 
     /** An application server, for example, loads Lightraft from somewhere else than the class path. */
     @Test
+    @ResourceLock(Resources.GLOBAL) // changes the class path
     void copiesAndVerifiesInThisProcessIfAChildCannotStart() throws IOException {
         String folder = cluster.save().folder().toString();
         String classPath = System.setProperty("java.class.path", scratch.toString());

@@ -2,14 +2,14 @@ package io.lightraft.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.TestOutput;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(TestOutput.class)
 class DiskSpaceTests {
 
     private final List<String> reported = new ArrayList<>();

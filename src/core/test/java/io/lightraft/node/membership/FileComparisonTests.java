@@ -2,6 +2,7 @@ package io.lightraft.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.TestOutput;
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
@@ -9,9 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(TestOutput.class)
 class FileComparisonTests {
 
     private static final int TIMEOUT_TICKS = 5;

@@ -42,6 +42,8 @@ class HttpTransportTests {
 
     @BeforeEach
     void create() throws Exception {
+        // New threads inherit this loader, which tells them from those of other tests.
+        Thread.currentThread().setContextClassLoader(new ClassLoader(getClass().getClassLoader()) {});
         one = TestNode.create(1, directory);
         two = TestNode.create(2, directory);
     }
@@ -50,6 +52,7 @@ class HttpTransportTests {
     void close() throws Exception {
         one.close();
         two.close();
+        Thread.currentThread().setContextClassLoader(getClass().getClassLoader());
     }
 
     /** Refusing a peer as unknown is logged as a configuration mistake, and costs a pause of a second. */
@@ -307,6 +310,7 @@ class HttpTransportTests {
     @Test
     void anUnknownAddresseeAndOneThatWasRemovedAreDroppedSilently() {
         connectBoth();
+        assertThat(senderThreads(0)).isNotEmpty();
         one.transport.send(9, heartbeat(1, 9, 1));
         one.transport.setPeers(List.of(one.peer()));
         one.transport.send(2, heartbeat(1, 2, 1));
@@ -376,6 +380,8 @@ class HttpTransportTests {
 
     private static List<String> senderThreads(int index) {
         return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread ->
+                        thread.getContextClassLoader() == Thread.currentThread().getContextClassLoader())
                 .map(Thread::getName)
                 .filter(name -> name.startsWith("n" + index + "-"))
                 .toList();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.Fastest;
+import io.lightraft.TestOutput;
 import io.lightraft.node.transport.peer.Peer;
 import io.lightraft.node.transport.peer.TransportConfig;
 import io.lightraft.node.transport.stream.StreamFailure;
@@ -28,10 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Peers that come, go, come back, refuse or fall silent. */
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(TestOutput.class)
 class PeerLifeTests {
 
     @TempDir

@@ -3,6 +3,7 @@ package io.lightraft.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.TestOutput;
 import io.lightraft.node.transport.frame.FrameCodec;
 import io.lightraft.node.transport.peer.Lineage;
 import io.lightraft.node.transport.peer.Peer;
@@ -25,9 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(TestOutput.class)
 class RaftStreamServletTests {
 
     private static final UUID RUN_1 = new UUID(0, 1);

@@ -2,6 +2,7 @@ package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.TestOutput;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.server.BodyReader;
@@ -28,13 +29,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.web.HttpRequestHandler;
 import org.springframework.web.context.support.AnnotationConfigWebApplicationContext;
 
 /** Tries each path of the http port with each kind of user. New paths are picked up automatically. */
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(TestOutput.class)
 class LoginGuardTests extends HttpApiTestBase {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

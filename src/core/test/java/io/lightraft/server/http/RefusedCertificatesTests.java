@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.TestOutput;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.tls.Authority;
 import io.lightraft.common.tls.Tls;
@@ -18,21 +19,14 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
-import java.util.logging.Handler;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
-import org.apache.tomcat.util.net.NioEndpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(TestOutput.class)
 class RefusedCertificatesTests {
 
     @TempDir
@@ -51,25 +45,7 @@ class RefusedCertificatesTests {
 
     /** A Kubernetes probe without {@code scheme: HTTPS} makes this mistake. */
     @Test
-    void whoForgetsToEncryptIsToldSoAndLeavesNothingInTheLog() throws Exception {
-        List<String> failures = new CopyOnWriteArrayList<>();
-        Handler handler = new Handler() {
-            @Override
-            public void publish(LogRecord line) {
-                if (isLoggable(line)) {
-                    failures.add(line.getMessage());
-                }
-            }
-
-            @Override
-            public void flush() {}
-
-            @Override
-            public void close() {}
-        };
-        Logger tomcat = Logger.getLogger(NioEndpoint.class.getName());
-        handler.setLevel(Level.WARNING);
-        tomcat.addHandler(handler);
+    void whoForgetsToEncryptIsToldSoAndLeavesNothingInTheLog(CapturedOutput log) throws Exception {
         TlsFiles files = new Authority().issue(directory, UnaryOperator.identity());
         try (ClientWatch clients = new ClientWatch();
                 HttpListener listener = listener(files, clients)) {
@@ -80,10 +56,8 @@ class RefusedCertificatesTests {
                         .startsWith("HTTP/1.1 400 ")
                         .contains("requires TLS");
             }
-        } finally {
-            tomcat.removeHandler(handler);
         }
-        assertThat(failures).isEmpty();
+        assertThat(log).doesNotContain("WARN", "ERROR");
     }
 
     private static HttpListener listener(TlsFiles files, ClientWatch clients) throws Exception {

@@ -17,6 +17,8 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -208,6 +210,7 @@ class HostileClientsTests extends ListenerTestSupport {
 
     @Test
     @Tag("thorough")
+    @ResourceLock(Resources.GLOBAL) // measures the heap
     void aHundredThousandRowsPassThroughWithoutBeingHeld() throws IOException {
         long rows = 100_000;
         AtomicLong mostUsed = new AtomicLong();
@@ -265,7 +268,7 @@ class HostileClientsTests extends ListenerTestSupport {
                 }
                 assertThat(second.ask("SELECT 2 AS a")).contains("| 2 |");
             }
-            await().untilAsserted(() -> {
+            await().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
                 try (NcClient fourth = NcClient.connect(listener.port())) {
                     assertThat(fourth.ask("SELECT 4 AS a")).contains("| 4 |");
                 }

@@ -26,9 +26,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the same HQL on H2 and on Lightraft. In a query, {@code «a|b»} stands for one query with each choice. */
 @Tag("thorough")
+@Isolated("changes the default time zone")
 class SameAsH2Tests {
 
     private static final Pattern CHOICE = Pattern.compile("«([^«»]*)»");

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -194,6 +196,7 @@ class SchemaTests {
     @Tag("thorough")
     @ParameterizedTest
     @CsvSource({"true, ''", "false, ''", ", ''", "true, ?zone=America/Lima", "true, ?dates=millis", ", ?dates=millis"})
+    @ResourceLock(Resources.GLOBAL) // changes the default time zone
     void readsAndFindsWhatTheCommunityDialectHasStored(String direct, String properties) {
         TimeZone original = TimeZone.getDefault();
         TimeZone.setDefault(TimeZone.getTimeZone("Asia/Kolkata"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.lightraft.TestOutput;
 import io.lightraft.embedded.LightraftAutoConfiguration;
 import io.lightraft.jdbc.Driver;
 import io.lightraft.jdbc.OneNode;
@@ -59,7 +60,6 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerA
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -253,7 +253,7 @@ class OnChangeTests {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
+    @ExtendWith(TestOutput.class)
     void aNamedListenerFinishesItsCallAtShutdownAndContinuesAfterIt(CapturedOutput output) {
         application(Mailer.class).run(context -> {
             run("INSERT INTO $t VALUES(1, NULL), (2, 'wait'), (3, NULL)");

@@ -20,8 +20,10 @@ import java.util.TimeZone;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests dates and times in a JVM whose zone has daylight saving time. */
+@Isolated("changes the default time zone")
 class DateTimesTests {
 
     private static final DateTimes TEXT = new DateTimes(ZoneOffset.UTC, false);

@@ -21,10 +21,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every service is a mock on loopback. The SDK's own address of the metadata service points at a mock, too. */
+@Isolated("sets the SDK's system properties")
 class S3CredentialsTests {
 
     private static final String ROLE = "arn:aws:iam::123456789012:role/backup";
