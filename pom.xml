@@ -29,6 +29,7 @@
     <module>src/jdbc</module>
     <module>src/starter</module>
     <module>src/it</module>
+    <module>src/lint</module>
   </modules>
 
   <properties>
@@ -81,7 +82,7 @@
     <skipTests>false</skipTests>
     <unit.skip>${skipTests}</unit.skip>
     <lint.skip>${skipTests}</lint.skip>
-    <!-- .ci/run lints the tests too. -->
+    <!-- .ci/run also lints the tests, and checks the format. -->
     <lint.tests.skip>true</lint.tests.skip>
     <!-- The checks that are off are a matter of taste. -->
     <error-prone>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF
@@ -181,36 +182,8 @@
             <arg>-Werror</arg>
           </compilerArgs>
         </configuration>
-        <!-- Error Prone finds mistakes that compile, and NullAway finds null errors. They run in a second compilation,
-             so that starting a node doesn't wait for them. Both use testCompile, as compile would replace the jar. -->
         <executions>
-          <execution>
-            <id>lint-main</id>
-            <phase>verify</phase>
-            <goals><goal>testCompile</goal></goals>
-            <configuration>
-              <skip>${lint.skip}</skip>
-              <compileSourceRoots><root>${basedir}/main/java</root></compileSourceRoots>
-              <outputDirectory>${project.build.directory}/lint-main</outputDirectory>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>${error-prone} -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
+          <!-- Error Prone for the tests. src/lint checks the main code. -->
           <execution>
             <id>lint-test</id>
             <phase>verify</phase>
@@ -242,7 +215,7 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.12.0</version>
         <configuration>
-          <checkSkip>${lint.skip}</checkSkip>
+          <checkSkip>${lint.tests.skip}</checkSkip>
           <java>
             <includes>
               <include>main/java/**/*.java</include>
