@@ -45,7 +45,7 @@ class ChangesCommandTests {
         cluster.awaitLeader();
         new Driver(); // loading the class registers it
         db = new JdbcTemplate(new DriverManagerDataSource(JdbcFailOverTests.url(cluster.files) + "?once=true"));
-        for (String table : List.of("printed", "posted")) {
+        for (String table : List.of("printed", "posted", "tunnelled")) {
             db.execute("CREATE TABLE " + table + "(id INTEGER PRIMARY KEY, v)");
             db.execute("PRAGMA watch='" + table + "'");
         }
@@ -65,7 +65,11 @@ class ChangesCommandTests {
         private final Thread thread;
 
         Command(int node, String arguments) {
-            String[] words = ("changes 127.0.0.1:" + cluster.files.http(node) + " " + arguments).split(" ");
+            this("127.0.0.1:" + cluster.files.http(node), arguments);
+        }
+
+        Command(String address, String arguments) {
+            String[] words = ("changes " + address + " " + arguments).split(" ");
             exit = new FutureTask<>(() ->
                     Commands.run(new PrintStream(out), new PrintStream(errors, true, UTF_8), name -> null, words));
             thread = new Thread(exit);
@@ -110,6 +114,22 @@ class ChangesCommandTests {
         } finally {
             cluster.startAll();
             cluster.awaitLeader();
+        }
+    }
+
+    /** The members' addresses are those of another network then, and might lead to another cluster. */
+    @Test
+    void reconnectsThroughATunnelInsteadOfFailingOverToTheMembers() throws IOException {
+        try (NodeProxy tunnel = new NodeProxy(() -> cluster.files.http(0));
+                Command command = new Command(tunnel.address(), "--tables tunnelled")) {
+            command.awaitError("Following");
+            int connections = tunnel.connections();
+
+            tunnel.disconnectClients();
+            db.update("INSERT INTO tunnelled(v) VALUES('1')");
+
+            await().atMost(LocalCluster.TIMEOUT).until(() -> command.printed().contains("c1"));
+            assertThat(tunnel.connections()).isGreaterThan(connections);
         }
     }
 

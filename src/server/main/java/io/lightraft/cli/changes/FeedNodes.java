@@ -1,5 +1,6 @@
 package io.lightraft.cli.changes;
 
+import io.lightraft.cli.remote.MemberAddresses;
 import io.lightraft.cli.remote.RemoteCommand;
 import io.lightraft.cli.remote.RemoteCommand.Node;
 import java.io.IOException;
@@ -91,7 +92,7 @@ final class FeedNodes {
 
     /** Asks the current node for the cluster's members. */
     void discover() throws IOException {
-        Set<HttpUrl> found = new LinkedHashSet<>(List.of(withoutLogin(first.url()), current));
+        List<HttpUrl> found = new ArrayList<>();
         for (JsonNode member : json("/nodes?ver=2&nonvoters", null).path("nodes")) {
             HttpUrl url = HttpUrl.parse(member.path("api_addr").asString(""));
             if (url != null) {
@@ -104,7 +105,9 @@ final class FeedNodes {
                         .build());
             }
         }
-        members = new ArrayList<>(found);
+        Set<HttpUrl> usable = new LinkedHashSet<>(List.of(withoutLogin(first.url()), current));
+        usable.addAll(MemberAddresses.usable(found, first.url()));
+        members = List.copyOf(usable);
     }
 
     /** Moves on to the next member. */

@@ -1,5 +1,6 @@
 package io.lightraft.cli.shell;
 
+import io.lightraft.cli.remote.MemberAddresses;
 import io.lightraft.cli.remote.RemoteCommand;
 import io.lightraft.cli.remote.RemoteCommand.Node;
 import io.lightraft.common.DaemonThreads;
@@ -10,11 +11,8 @@ import io.lightraft.sql.command.Settings.Setting;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -157,8 +155,8 @@ final class ClusterConnection implements AutoCloseable {
      * @return whether the node has changed
      */
     boolean move() {
-        List<HttpUrl> others = new ArrayList<>(usableMembers());
-        others.removeIf(member -> isSame(member, url));
+        List<HttpUrl> others = new ArrayList<>(MemberAddresses.usable(members, first));
+        others.removeIf(member -> MemberAddresses.isSame(member, url));
         HttpUrl next = null;
         for (int i = 0; i < others.size() && !cancelled; i++) {
             try (Response response = at(others.get(i), PROBE_TIMEOUT).send("/readyz", null)) {
@@ -176,31 +174,11 @@ final class ClusterConnection implements AutoCloseable {
         } catch (IOException e) {
             return false;
         }
-        if (isSame(next, url)) {
+        if (MemberAddresses.isSame(next, url)) {
             return false;
         }
         url = next;
         return true;
-    }
-
-    /**
-     * The members' own addresses count only if the first node was reached at one of them. Through a tunnel or a mapped
-     * port, they might lead to another cluster.
-     */
-    private List<HttpUrl> usableMembers() {
-        return members.stream().anyMatch(member -> isSame(member, first)) ? members : List.of();
-    }
-
-    private static boolean isSame(HttpUrl one, HttpUrl other) {
-        try {
-            return one.port() == other.port()
-                    && (one.host().equals(other.host())
-                            || !Collections.disjoint(
-                                    List.of(InetAddress.getAllByName(one.host())),
-                                    List.of(InetAddress.getAllByName(other.host()))));
-        } catch (UnknownHostException e) {
-            return false;
-        }
     }
 
     /** Ends the running call, and all further ones until {@link #resume}. The node then cancels their statements. */
