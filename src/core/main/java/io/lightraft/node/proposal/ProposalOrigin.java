@@ -188,7 +188,7 @@ public final class ProposalOrigin<R> {
             case UNREADABLE ->
                 "node " + NodeId.ofRaftId(leaderId)
                         + ", the leader, runs an older release that does not support this write. Nothing was"
-                        + " done; upgrade that node, or transfer leadership to an upgraded  one.";
+                        + " done; upgrade that node, or transfer leadership to an upgraded one.";
             case TRANSFERRING -> "busy: leadership is being transferred. Nothing was done; retry shortly.";
             case HELD ->
                 "busy: timed out waiting for a transaction that holds the write lock. Nothing was done; retry shortly.";
