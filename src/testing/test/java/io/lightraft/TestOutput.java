@@ -3,6 +3,7 @@ package io.lightraft;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.util.function.Function;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -29,12 +30,12 @@ public final class TestOutput implements BeforeAllCallback, BeforeEachCallback, 
 
         @Override
         public String getOut() {
-            return out.toString();
+            return out.toString(Charset.defaultCharset());
         }
 
         @Override
         public String getErr() {
-            return err.toString();
+            return err.toString(Charset.defaultCharset());
         }
 
         @Override

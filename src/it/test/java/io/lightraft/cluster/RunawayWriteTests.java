@@ -78,7 +78,8 @@ class RunawayWriteTests {
     }
 
     private void assertNothingIsLeftAndWritesWork() throws IOException {
-        follower.run("UPDATE other SET a = 7");
+        // The leader refuses writes until it has given the entry up too.
+        await().untilAsserted(() -> follower.run("UPDATE other SET a = 7"));
         assertThat(follower.rows("SELECT count(*) FROM t")).containsExactly("0");
     }
 

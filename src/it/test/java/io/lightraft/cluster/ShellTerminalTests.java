@@ -106,7 +106,8 @@ class ShellTerminalTests {
 
     @Test
     void logsInEditsCompletesAndCancels() throws Exception {
-        start("script", "-qec", "exec " + command, "/dev/null");
+        // A build that runs in the background ignores SIGINT, and so would its children.
+        start("env", "--default-signal=INT", "script", "-qec", "exec " + command, "/dev/null");
         type("", "User [admin]: ");
         type("\r", "Password: ");
         type(PASSWORD + "\r", "Connected to", "lightraft=# ");

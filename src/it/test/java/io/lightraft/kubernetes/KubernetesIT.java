@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.lightraft.nemesis.Network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -23,6 +25,7 @@ import org.springframework.util.FileSystemUtils;
  * {@code -Dkubernetes.withoutPreStop=true} shows why the hook is needed.
  */
 @Tag("thorough")
+@ResourceLock(Network.LOCK)
 class KubernetesIT {
 
     private static final int PODS = 3;

@@ -23,6 +23,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.opentest4j.TestAbortedException;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -34,6 +36,7 @@ import org.springframework.util.FileSystemUtils;
  * speed, and every fault hits the leader. All output is in {@code target/nemesis/SEED}.
  */
 @Tag("thorough")
+@ResourceLock(Network.LOCK)
 class NemesisIT {
 
     private static final int SHORT_SECONDS = 25;
@@ -71,6 +74,8 @@ class NemesisIT {
                 HikariDataSource pool = cluster.concurrentPool(pooledTellers + 1)) {
             run(cluster, admin, pool, random);
             FileSystemUtils.deleteRecursively(directory.resolve("data"));
+        } catch (TestAbortedException skipped) {
+            throw skipped;
         } catch (Throwable failure) {
             throw new AssertionError("seed " + seed + ", logs in " + directory + ", again with: " + command, failure);
         } finally {

@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  */
 public final class Network implements AutoCloseable {
 
+    /** The lock that a test must hold while it has a network, as a process can have only one. */
+    public static final String LOCK = "network namespaces";
+
     private static final String PREFIX = "lightraft-";
     private static final Pattern NAMESPACE = Pattern.compile(PREFIX + "(\\d+)-\\d+\\b.*");
     private static final Pattern LINK = Pattern.compile("lr(\\d+)[bn]\\d*(@.*)?");

@@ -2,7 +2,9 @@ package io.lightraft.cluster;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +13,8 @@ import java.util.List;
  * test gets them.
  */
 public final class Ports {
+
+    private static final String LOOPBACK = "127.0.0.1";
 
     /** Above all ports that browsers block. */
     private static final int LOWEST = 11_000;
@@ -29,8 +33,11 @@ public final class Ports {
         List<Integer> ports = new ArrayList<>();
         while (ports.size() < count) {
             int port = CLAIM.getLocalPort() + 1 + handedOut++ % (RANGE - 1);
-            try (ServerSocket socket = bind(port)) {
-                ports.add(socket.getLocalPort());
+            // It must not listen: a child process that starts right now would hold the port for a moment.
+            try (Socket socket = new Socket()) {
+                socket.setReuseAddress(true);
+                socket.bind(new InetSocketAddress(LOOPBACK, port));
+                ports.add(port);
             } catch (IOException taken) {
                 // Try the next one.
             }
@@ -41,15 +48,11 @@ public final class Ports {
     private static ServerSocket claimRange() {
         for (int first = LOWEST; first + RANGE <= MAX_PORT; first += RANGE) {
             try {
-                return bind(first);
+                return new ServerSocket(first, 1, InetAddress.getByName(LOOPBACK));
             } catch (IOException taken) {
                 // Try the next one.
             }
         }
         throw new IllegalStateException("other test processes hold all port ranges");
-    }
-
-    private static ServerSocket bind(int port) throws IOException {
-        return new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"));
     }
 }
