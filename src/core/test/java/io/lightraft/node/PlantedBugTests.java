@@ -3,6 +3,8 @@ package io.lightraft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -18,6 +20,7 @@ class PlantedBugTests {
     @Tag("thorough")
     @ParameterizedTest
     @EnumSource
+    @Execution(ExecutionMode.CONCURRENT)
     void isCaught(PlantedBug bug) {
         MutantLoader mutant = MutantLoader.of(bug.source, bug.original, bug.replacement);
         assertThat(seedsUntilCaught(mutant, bug))

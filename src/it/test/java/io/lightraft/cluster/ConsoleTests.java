@@ -289,8 +289,11 @@ class ConsoleTests extends ConsoleCluster {
         assertThat(Files.size(picture)).isBetween(10_000L, 200_000L);
     }
 
-    /** Lets time pass, for the picture to show. */
+    /** Lets time pass for the charts to show, if somebody asked for the picture. */
     private static void seconds(int count) {
+        if (System.getProperty("console.picture") == null) {
+            return;
+        }
         await().pollDelay(Duration.ofSeconds(count))
                 .atMost(Duration.ofSeconds(2L * count))
                 .until(() -> true);
