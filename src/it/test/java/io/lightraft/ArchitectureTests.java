@@ -16,34 +16,28 @@ import static java.util.Map.entry;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.Location;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
-import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between packages against ARCHITECTURE.md. */
-@AnalyzeClasses(packages = "io.lightraft", importOptions = ArchitectureTests.MainCode.class)
 class ArchitectureTests {
-
-    static final class MainCode implements ImportOption {
-        @Override
-        public boolean includes(Location location) {
-            return !location.contains("/test-classes/") && !location.contains("-tests.jar");
-        }
-    }
 
     private static final String PROJECT = "io.lightraft";
     private static final String ROOT = PROJECT + ".";
+
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
+            .importPackages(PROJECT);
 
     /** For each package and its subpackages, the other packages that they may depend on. */
     private static final Map<String, Set<String>> KNOWN = Map.ofEntries(
@@ -76,31 +70,34 @@ class ArchitectureTests {
     /** The packages that assemble the others, and so may depend on all of them. */
     private static final Set<String> KNOW_ALL = Set.of("", "app", "cli", "embedded");
 
-    @ArchTest
-    static final ArchRule packagesKnowOnlyThoseBelowThem = classes()
-            .should(new ArchCondition<>("know what KNOWN says") {
-                @Override
-                public void check(JavaClass type, ConditionEvents events) {
-                    String subject = part(type);
-                    if (KNOW_ALL.contains(subject)) {
-                        return;
-                    }
-                    Set<String> known = KNOWN.get(subject);
-                    if (known == null) {
-                        events.add(violated(
-                                type, type.getName() + " is in a package that KNOWN doesn't name: " + subject));
-                        return;
-                    }
-                    for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-                        String other = part(dependency.getTargetClass());
-                        if (dependency.getTargetClass().getPackageName().startsWith(PROJECT)
-                                && !other.equals(subject)
-                                && !known.contains(other)) {
-                            events.add(violated(type, dependency.getDescription()));
+    @Test
+    void packagesKnowOnlyThoseBelowThem() {
+        classes()
+                .should(new ArchCondition<>("know what KNOWN says") {
+                    @Override
+                    public void check(JavaClass type, ConditionEvents events) {
+                        String subject = part(type);
+                        if (KNOW_ALL.contains(subject)) {
+                            return;
+                        }
+                        Set<String> known = KNOWN.get(subject);
+                        if (known == null) {
+                            events.add(violated(
+                                    type, type.getName() + " is in a package that KNOWN doesn't name: " + subject));
+                            return;
+                        }
+                        for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                            String other = part(dependency.getTargetClass());
+                            if (dependency.getTargetClass().getPackageName().startsWith(PROJECT)
+                                    && !other.equals(subject)
+                                    && !known.contains(other)) {
+                                events.add(violated(type, dependency.getDescription()));
+                            }
                         }
                     }
-                }
-            });
+                })
+                .check(CLASSES);
+    }
 
     /**
      * Returns the part of the project that a class is in: {@code server.http} for {@code
@@ -114,235 +111,276 @@ class ArchitectureTests {
     }
 
     /** The code behind the replica's API is private to the replica. */
-    @ArchTest
-    static final ArchRule sqlAndItsServersKnowOnlyTheNodesApi = noClasses()
-            .that()
-            .resideInAnyPackage(
-                    ROOT + "sql..",
-                    ROOT + "server.tcp..",
-                    ROOT + "server.shell..",
-                    ROOT + "server.http..",
-                    ROOT + "server.hrana..")
-            .should()
-            .dependOnClassesThat(resideInAPackage(ROOT + "node..").and(resideOutsideOfPackage(ROOT + "node.api..")));
+    @Test
+    void sqlAndItsServersKnowOnlyTheNodesApi() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        ROOT + "sql..",
+                        ROOT + "server.tcp..",
+                        ROOT + "server.shell..",
+                        ROOT + "server.http..",
+                        ROOT + "server.hrana..")
+                .should()
+                .dependOnClassesThat(resideInAPackage(ROOT + "node..").and(resideOutsideOfPackage(ROOT + "node.api..")))
+                .check(CLASSES);
+    }
 
-    @ArchTest
-    static final ArchRule sqlIsBuiltUpFromTextToSessions = layeredArchitecture()
-            .consideringOnlyDependenciesInAnyPackage(ROOT + "sql..")
-            .layer("command")
-            .definedBy(ROOT + "sql.command")
-            .layer("text")
-            .definedBy(ROOT + "sql.text")
-            .layer("function")
-            .definedBy(ROOT + "sql.function..")
-            .layer("connection")
-            .definedBy(ROOT + "sql.connection")
-            .layer("guard")
-            .definedBy(ROOT + "sql.guard")
-            .layer("plan")
-            .definedBy(ROOT + "sql.plan")
-            .layer("table")
-            .definedBy(ROOT + "sql.table")
-            .layer("feed")
-            .definedBy(ROOT + "sql.feed..")
-            .layer("apply")
-            .definedBy(ROOT + "sql.apply")
-            .layer("rowid")
-            .definedBy(ROOT + "sql.rowid")
-            .layer("transaction")
-            .definedBy(ROOT + "sql.transaction..")
-            .layer("latency")
-            .definedBy(ROOT + "sql.latency")
-            .layer("activity")
-            .definedBy(ROOT + "sql.activity")
-            .layer("sessions")
-            .definedBy(ROOT + "sql", ROOT + "sql.api", ROOT + "sql.stuck")
-            .whereLayer("command")
-            .mayNotAccessAnyLayer()
-            .whereLayer("text")
-            .mayOnlyAccessLayers("command")
-            .whereLayer("latency")
-            .mayOnlyAccessLayers("text")
-            .whereLayer("activity")
-            .mayOnlyAccessLayers("latency")
-            .whereLayer("function")
-            .mayOnlyAccessLayers("command")
-            .whereLayer("connection")
-            .mayOnlyAccessLayers("command", "text", "function")
-            .whereLayer("guard")
-            .mayOnlyAccessLayers("command", "text", "function", "connection")
-            .whereLayer("table")
-            .mayOnlyAccessLayers("command", "connection")
-            .whereLayer("feed")
-            .mayOnlyAccessLayers("command", "text", "function", "connection", "guard", "table")
-            .whereLayer("apply")
-            .mayOnlyAccessLayers("command", "text", "function", "connection", "guard", "table", "feed")
-            .whereLayer("rowid")
-            .mayOnlyAccessLayers("command", "text", "connection", "guard", "apply")
-            .whereLayer("transaction")
-            .mayOnlyAccessLayers(
-                    "command", "text", "connection", "guard", "table", "apply", "rowid", "latency", "activity");
+    @Test
+    void sqlIsBuiltUpFromTextToSessions() {
+        layeredArchitecture()
+                .consideringOnlyDependenciesInAnyPackage(ROOT + "sql..")
+                .layer("command")
+                .definedBy(ROOT + "sql.command")
+                .layer("text")
+                .definedBy(ROOT + "sql.text")
+                .layer("function")
+                .definedBy(ROOT + "sql.function..")
+                .layer("connection")
+                .definedBy(ROOT + "sql.connection")
+                .layer("guard")
+                .definedBy(ROOT + "sql.guard")
+                .layer("plan")
+                .definedBy(ROOT + "sql.plan")
+                .layer("table")
+                .definedBy(ROOT + "sql.table")
+                .layer("feed")
+                .definedBy(ROOT + "sql.feed..")
+                .layer("apply")
+                .definedBy(ROOT + "sql.apply")
+                .layer("rowid")
+                .definedBy(ROOT + "sql.rowid")
+                .layer("transaction")
+                .definedBy(ROOT + "sql.transaction..")
+                .layer("latency")
+                .definedBy(ROOT + "sql.latency")
+                .layer("activity")
+                .definedBy(ROOT + "sql.activity")
+                .layer("sessions")
+                .definedBy(ROOT + "sql", ROOT + "sql.api", ROOT + "sql.stuck")
+                .whereLayer("command")
+                .mayNotAccessAnyLayer()
+                .whereLayer("text")
+                .mayOnlyAccessLayers("command")
+                .whereLayer("latency")
+                .mayOnlyAccessLayers("text")
+                .whereLayer("activity")
+                .mayOnlyAccessLayers("latency")
+                .whereLayer("function")
+                .mayOnlyAccessLayers("command")
+                .whereLayer("connection")
+                .mayOnlyAccessLayers("command", "text", "function")
+                .whereLayer("guard")
+                .mayOnlyAccessLayers("command", "text", "function", "connection")
+                .whereLayer("table")
+                .mayOnlyAccessLayers("command", "connection")
+                .whereLayer("feed")
+                .mayOnlyAccessLayers("command", "text", "function", "connection", "guard", "table")
+                .whereLayer("apply")
+                .mayOnlyAccessLayers("command", "text", "function", "connection", "guard", "table", "feed")
+                .whereLayer("rowid")
+                .mayOnlyAccessLayers("command", "text", "connection", "guard", "apply")
+                .whereLayer("transaction")
+                .mayOnlyAccessLayers(
+                        "command", "text", "connection", "guard", "table", "apply", "rowid", "latency", "activity")
+                .check(CLASSES);
+    }
 
     /** A backup must be reachable without a node, for example after all nodes were lost. */
-    @ArchTest
-    static final ArchRule placesOfBackupsKnowNothingOfOurs = noClasses()
-            .that()
-            .resideInAPackage(ROOT + "backup.store..")
-            .should()
-            .dependOnClassesThat(resideInAPackage("io.lightraft..")
-                    .and(resideOutsideOfPackages(ROOT + "backup.store..", ROOT + "common")));
+    @Test
+    void placesOfBackupsKnowNothingOfOurs() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + "backup.store..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.lightraft..")
+                        .and(resideOutsideOfPackages(ROOT + "backup.store..", ROOT + "common")))
+                .check(CLASSES);
+    }
 
     /** The Raft core uses no clock, thread, logger, I/O or framework, so the same inputs give the same outputs. */
-    @ArchTest
-    static final ArchRule raftKnowsOnlyTheLanguageAndItsCollections = classes()
-            .that()
-            .resideInAPackage(ROOT + "raft..")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    ROOT + "raft..",
-                    "java.lang",
-                    "java.lang.annotation",
-                    "java.lang.invoke",
-                    "java.lang.runtime",
-                    "java.nio",
-                    "java.util",
-                    "java.util.function",
-                    "java.util.stream",
-                    "org.jspecify.annotations")
-            .allowEmptyShould(true);
+    @Test
+    void raftKnowsOnlyTheLanguageAndItsCollections() {
+        classes()
+                .that()
+                .resideInAPackage(ROOT + "raft..")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        ROOT + "raft..",
+                        "java.lang",
+                        "java.lang.annotation",
+                        "java.lang.invoke",
+                        "java.lang.runtime",
+                        "java.nio",
+                        "java.util",
+                        "java.util.function",
+                        "java.util.stream",
+                        "org.jspecify.annotations")
+                .allowEmptyShould(true)
+                .check(CLASSES);
+    }
 
-    @ArchTest
-    static final ArchRule raftAsksNoClockThreadOrChance = noClasses()
-            .that()
-            .resideInAPackage(ROOT + "raft..")
-            .should()
-            .dependOnClassesThat(describe(
-                    "bring in time, threads, the process or the outside",
-                    (JavaClass type) -> Set.of(
-                                    "java.lang.Thread",
-                                    "java.lang.ThreadLocal",
-                                    "java.lang.Runtime",
-                                    "java.lang.Process",
-                                    "java.lang.ProcessBuilder",
-                                    "java.lang.ProcessHandle",
-                                    "java.lang.System$Logger",
-                                    "java.util.Timer",
-                                    "java.util.TimerTask",
-                                    "java.util.Date",
-                                    "java.util.Calendar",
-                                    "java.util.Scanner",
-                                    "java.util.ServiceLoader",
-                                    "java.util.ResourceBundle",
-                                    "java.util.Properties")
-                            .contains(type.getName())))
-            .orShould()
-            .accessTargetWhere(describe(
-                    "its target is the clock, chance or the environment",
-                    access -> isForbidden(access.getTarget().getFullName())))
-            .allowEmptyShould(true);
+    @Test
+    void raftAsksNoClockThreadOrChance() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + "raft..")
+                .should()
+                .dependOnClassesThat(describe(
+                        "bring in time, threads, the process or the outside",
+                        (JavaClass type) -> Set.of(
+                                        "java.lang.Thread",
+                                        "java.lang.ThreadLocal",
+                                        "java.lang.Runtime",
+                                        "java.lang.Process",
+                                        "java.lang.ProcessBuilder",
+                                        "java.lang.ProcessHandle",
+                                        "java.lang.System$Logger",
+                                        "java.util.Timer",
+                                        "java.util.TimerTask",
+                                        "java.util.Date",
+                                        "java.util.Calendar",
+                                        "java.util.Scanner",
+                                        "java.util.ServiceLoader",
+                                        "java.util.ResourceBundle",
+                                        "java.util.Properties")
+                                .contains(type.getName())))
+                .orShould()
+                .accessTargetWhere(describe(
+                        "its target is the clock, chance or the environment",
+                        access -> isForbidden(access.getTarget().getFullName())))
+                .allowEmptyShould(true)
+                .check(CLASSES);
+    }
 
     /** Without {@code RepeatedTask}, a periodic task that throws once would never run again. */
-    @ArchTest
-    static final ArchRule whatIsRepeatedOutlivesItsFailures = noClasses()
-            .that()
-            .doNotHaveSimpleName("RepeatedTask")
-            .should()
-            .accessTargetWhere(describe(
-                    "its target repeats a task",
-                    access -> access.getTarget().getName().matches("schedule(WithFixedDelay|AtFixedRate)")));
+    @Test
+    void whatIsRepeatedOutlivesItsFailures() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("RepeatedTask")
+                .should()
+                .accessTargetWhere(describe(
+                        "its target repeats a task",
+                        access -> access.getTarget().getName().matches("schedule(WithFixedDelay|AtFixedRate)")))
+                .check(CLASSES);
+    }
 
     /**
      * An application can hold several nodes, and none may affect another. There are two exceptions: the driver's
      * connections share what they know about a cluster, and Tomcat servers number themselves.
      */
-    @ArchTest
-    static final ArchRule nodesWithinAProcessShareNoState = noFields()
-            .that()
-            .areDeclaredInClassesThat()
-            .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "common.tomcat")
-            .should()
-            .beStatic()
-            .andShould(have(describe(
-                    "a type that changes",
-                    (JavaField field) -> !field.getModifiers().contains(JavaModifier.FINAL)
-                            || field.getRawType().getPackageName().startsWith("java.util.concurrent"))));
+    @Test
+    void nodesWithinAProcessShareNoState() {
+        noFields()
+                .that()
+                .areDeclaredInClassesThat()
+                .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "common.tomcat")
+                .should()
+                .beStatic()
+                .andShould(have(describe(
+                        "a type that changes",
+                        (JavaField field) -> !field.getModifiers().contains(JavaModifier.FINAL)
+                                || field.getRawType().getPackageName().startsWith("java.util.concurrent"))))
+                .check(CLASSES);
+    }
 
     /** The JDBC driver goes into other people's programs, which should need one jar and nothing else. */
-    @ArchTest
-    static final ArchRule driverKnowsOnlyTheJdk = classes()
-            .that()
-            .resideInAPackage(ROOT + "jdbc..")
-            .and()
-            .resideOutsideOfPackages(
-                    ROOT + "jdbc.spring", ROOT + "jdbc.hibernate", ROOT + "jdbc.liquibase", ROOT + "jdbc.flyway")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    ROOT + "jdbc",
-                    ROOT + "jdbc.hrana",
-                    ROOT + "jdbc.value",
-                    ROOT + "jdbc.base",
-                    ROOT + "jdbc.changes",
-                    ROOT + "jdbc.metadata",
-                    ROOT + "jdbc.resend",
-                    ROOT + "jdbc.text",
-                    ROOT + "jdbc.keys",
-                    ROOT + "jdbc.transaction",
-                    ROOT + "jdbc.url",
-                    "java..",
-                    "javax.net..",
-                    "javax.sql..",
-                    "org.jspecify.annotations");
+    @Test
+    void driverKnowsOnlyTheJdk() {
+        classes()
+                .that()
+                .resideInAPackage(ROOT + "jdbc..")
+                .and()
+                .resideOutsideOfPackages(
+                        ROOT + "jdbc.spring", ROOT + "jdbc.hibernate", ROOT + "jdbc.liquibase", ROOT + "jdbc.flyway")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        ROOT + "jdbc",
+                        ROOT + "jdbc.hrana",
+                        ROOT + "jdbc.value",
+                        ROOT + "jdbc.base",
+                        ROOT + "jdbc.changes",
+                        ROOT + "jdbc.metadata",
+                        ROOT + "jdbc.resend",
+                        ROOT + "jdbc.text",
+                        ROOT + "jdbc.keys",
+                        ROOT + "jdbc.transaction",
+                        ROOT + "jdbc.url",
+                        "java..",
+                        "javax.net..",
+                        "javax.sql..",
+                        "org.jspecify.annotations")
+                .check(CLASSES);
+    }
 
-    @ArchTest
-    static final ArchRule onlyAnApplicationsNodeKnowsTheDriver = noClasses()
-            .that()
-            .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "embedded..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage(ROOT + "jdbc..");
+    @Test
+    void onlyAnApplicationsNodeKnowsTheDriver() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "embedded..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(ROOT + "jdbc..")
+                .check(CLASSES);
+    }
 
-    @ArchTest
-    static final ArchRule onlySqlStorageAndTheDriverUseJdbc = noClasses()
-            .that()
-            .resideOutsideOfPackages(
-                    ROOT + "sql..",
-                    ROOT + "backup.dump..",
-                    ROOT + "backup.undo..",
-                    ROOT + "backup.imports..",
-                    ROOT + "node.storage..",
-                    ROOT + "jdbc..",
-                    ROOT + "embedded..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("java.sql..", "javax.sql..", "org.sqlite..", "org.springframework.jdbc..")
-            .allowEmptyShould(true);
+    @Test
+    void onlySqlStorageAndTheDriverUseJdbc() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(
+                        ROOT + "sql..",
+                        ROOT + "backup.dump..",
+                        ROOT + "backup.undo..",
+                        ROOT + "backup.imports..",
+                        ROOT + "node.storage..",
+                        ROOT + "jdbc..",
+                        ROOT + "embedded..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("java.sql..", "javax.sql..", "org.sqlite..", "org.springframework.jdbc..")
+                .allowEmptyShould(true)
+                .check(CLASSES);
+    }
 
-    @ArchTest
-    static final ArchRule onlyHttpClientsUseOkHttp = noClasses()
-            .that()
-            .resideOutsideOfPackages(
-                    ROOT + "node.transport..",
-                    ROOT + "common..",
-                    ROOT + "backup.store..",
-                    ROOT + "server..",
-                    ROOT + "app",
-                    ROOT + "cli..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("okhttp3..", "okio..", "kotlin..")
-            .allowEmptyShould(true);
+    @Test
+    void onlyHttpClientsUseOkHttp() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(
+                        ROOT + "node.transport..",
+                        ROOT + "common..",
+                        ROOT + "backup.store..",
+                        ROOT + "server..",
+                        ROOT + "app",
+                        ROOT + "cli..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("okhttp3..", "okio..", "kotlin..")
+                .allowEmptyShould(true)
+                .check(CLASSES);
+    }
 
-    @ArchTest
-    static final ArchRule noPackagesDependOnEachOtherInCircles =
-            slices().matching(ROOT + "(**)").should().beFreeOfCycles().allowEmptyShould(true);
+    @Test
+    void noPackagesDependOnEachOtherInCircles() {
+        slices().matching(ROOT + "(**)")
+                .should()
+                .beFreeOfCycles()
+                .allowEmptyShould(true)
+                .check(CLASSES);
+    }
 
-    @ArchTest
-    static final ArchRule everyPackageIsNullMarked = classes()
-            .should(be(describe(
-                    "in a package that is @NullMarked",
-                    (JavaClass type) -> type.getPackage().isAnnotatedWith(NullMarked.class))));
+    @Test
+    void everyPackageIsNullMarked() {
+        classes()
+                .should(be(describe(
+                        "in a package that is @NullMarked",
+                        (JavaClass type) -> type.getPackage().isAnnotatedWith(NullMarked.class))))
+                .check(CLASSES);
+    }
 
     /** Returns whether the Raft core must not use this member of the JDK. A Random with a given seed is allowed. */
     private static boolean isForbidden(String target) {
