@@ -16,8 +16,10 @@
 
   <properties>
     <module.name>io.lightraft.core</module.name>
-    <!-- These packages test through real sockets. -->
-    <integration.tests>**/server/http/*Tests.java,**/server/tcp/*Tests.java,**/node/transport/*Tests.java</integration.tests>
+    <!-- These test through real sockets, or simulate whole clusters. -->
+    <integration.tests>**/server/http/*Tests.java,**/server/tcp/*Tests.java,**/server/changes/*Tests.java,
+      **/node/transport/*Tests.java,**/backup/store/**/*Tests.java,**/common/tls/*Tests.java,
+      **/common/tomcat/*Tests.java,**/*SimulationTests.java</integration.tests>
   </properties>
 
   <dependencies>
