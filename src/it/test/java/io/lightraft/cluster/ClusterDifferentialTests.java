@@ -1,11 +1,9 @@
 package io.lightraft.cluster;
 
 import io.lightraft.Seeds;
-import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -13,9 +11,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("thorough")
 @Tag("generated")
 class ClusterDifferentialTests {
-
-    @TempDir
-    static Path directory;
 
     private static LocalCluster cluster;
 
@@ -25,9 +20,7 @@ class ClusterDifferentialTests {
 
     @BeforeAll
     static void start() {
-        cluster = new LocalCluster(directory, 20_000);
-        cluster.startAll();
-        cluster.awaitLeader();
+        cluster = LocalCluster.shared();
     }
 
     @AfterAll

@@ -106,9 +106,8 @@ class EveryDoorTests {
 
     @Test
     void answersAsSqliteDoes() throws Exception {
-        try (LocalCluster started = new LocalCluster(directory, 30_000)) {
+        try (LocalCluster started = LocalCluster.shared()) {
             cluster = started;
-            cluster.startAll();
             node = (cluster.awaitLeader() + 1) % ClusterFiles.NODES;
             Map<String, Door> doors = new LinkedHashMap<>();
             doors.put("/db/execute", this::execute);

@@ -17,7 +17,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,15 +29,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests what a cluster answers to libSQL's clients, at the protocol level. */
 class HranaTests {
-
-    @TempDir
-    static Path directory;
 
     private static LocalCluster cluster;
     private HranaClient client;
@@ -47,7 +42,7 @@ class HranaTests {
 
     @BeforeAll
     static void start() {
-        cluster = new LocalCluster(directory, 20_000);
+        cluster = LocalCluster.shared();
     }
 
     @BeforeEach

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.jdbc.Driver;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The driver moves connections that run transactions to the leader. Proxies show where each statement goes. */
 class JdbcLeaderMoveTests {
@@ -43,10 +41,9 @@ class JdbcLeaderMoveTests {
     private NodeProxy follower;
 
     @BeforeAll
-    static void start(@TempDir Path directory) throws IOException {
+    static void start() throws IOException {
         new Driver(); // loading the class registers the driver
-        cluster = new LocalCluster(directory, 20_000);
-        cluster.startAll();
+        cluster = LocalCluster.shared();
         cluster.http(cluster.awaitLeader())
                 .run("CREATE TABLE t(id INTEGER PRIMARY KEY, v)", "CREATE TABLE child(parent REFERENCES t)");
     }

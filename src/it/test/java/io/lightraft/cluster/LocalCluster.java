@@ -23,10 +23,24 @@ public final class LocalCluster implements AutoCloseable {
 
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    private static final SharedNodes<LocalCluster> SHARED =
+            new SharedNodes<>(directory -> new LocalCluster(directory, 30_000));
+
     public final ClusterFiles files;
     private final Map<Integer, Launcher> running = new HashMap<>();
     /** One client for each run of a node, as each has a thread and its connections end with the run. */
     private final Map<Integer, HttpSql> clients = new ConcurrentHashMap<>();
+
+    private boolean shared;
+
+    /** Returns a running cluster with a leader and without tables. Closing it gives it back. See {@link SharedNodes}. */
+    static LocalCluster shared() {
+        LocalCluster cluster = SHARED.borrow();
+        cluster.shared = true;
+        cluster.startAll();
+        cluster.awaitLeader();
+        return cluster;
+    }
 
     LocalCluster(Path directory, int statementTimeoutMillis) {
         this(new ClusterFiles(directory, statementTimeoutMillis));
@@ -128,6 +142,11 @@ public final class LocalCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        List.copyOf(running.keySet()).forEach(this::stop);
+        if (shared) {
+            startAll();
+            SHARED.giveBack(this, "jdbc:lightraft://127.0.0.1:" + files.http(awaitLeader()) + "/");
+        } else {
+            List.copyOf(running.keySet()).forEach(this::stop);
+        }
     }
 }

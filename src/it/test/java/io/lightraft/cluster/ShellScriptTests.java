@@ -27,18 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code lightraft sql} with arguments and scripts, against three nodes. */
 class ShellScriptTests {
 
-    @TempDir
-    static Path directory;
-
     private static LocalCluster cluster;
 
     private record Run(int code, String out, String errors) {}
 
     @BeforeAll
     static void start() {
-        cluster = new LocalCluster(directory, 10_000);
-        cluster.startAll();
-        cluster.awaitLeader();
+        cluster = LocalCluster.shared();
     }
 
     @AfterAll

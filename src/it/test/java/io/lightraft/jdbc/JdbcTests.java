@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Path;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -32,15 +31,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests how a connection behaves for a program. */
 @ResourceLock("the static fields of JdbcTests")
 class JdbcTests {
-
-    @TempDir
-    static Path directory;
 
     /** How the tests get a connection. */
     interface Way {
@@ -57,7 +52,7 @@ class JdbcTests {
 
     @BeforeAll
     static void start() throws Exception {
-        node = new OneNode(directory);
+        node = OneNode.shared();
         way = node::connect;
     }
 

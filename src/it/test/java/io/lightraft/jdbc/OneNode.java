@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.app.Launcher;
 import io.lightraft.cluster.Ports;
+import io.lightraft.cluster.SharedNodes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,8 +18,18 @@ import java.util.List;
 /** A single-node cluster in this process. It is enough for every test that is not about losing a node. */
 public final class OneNode implements AutoCloseable {
 
+    private static final SharedNodes<OneNode> SHARED = new SharedNodes<>(OneNode::new);
+
     public final String url;
     private final Launcher launcher;
+    private boolean shared;
+
+    /** Returns a running node without tables. Closing it gives it back. See {@link SharedNodes}. */
+    public static OneNode shared() {
+        OneNode node = SHARED.borrow();
+        node.shared = true;
+        return node;
+    }
 
     public OneNode(Path directory) throws IOException {
         this(directory, "", "");
@@ -71,6 +82,10 @@ public final class OneNode implements AutoCloseable {
 
     @Override
     public void close() {
-        launcher.stop();
+        if (shared) {
+            SHARED.giveBack(this, url);
+        } else {
+            launcher.stop();
+        }
     }
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -113,9 +112,9 @@ class SpringTests {
 
     /** Spring Batch draws its ids like this, and then writes inside a Java lock. */
     @Test
-    void concurrentTransactionsDrawIdsFromASequenceTableWithoutConflicts(@TempDir Path directory) throws Exception {
+    void concurrentTransactionsDrawIdsFromASequenceTableWithoutConflicts() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(4);
-        try (OneNode node = new OneNode(directory)) {
+        try (OneNode node = OneNode.shared()) {
             new Driver(); // loading the class registers the driver
             DriverManagerDataSource source = new DriverManagerDataSource(node.url + "?begin=concurrent");
             JdbcTemplate db = new JdbcTemplate(source);
@@ -138,8 +137,8 @@ class SpringTests {
     }
 
     @Test
-    void templatesAndTransactionsWorkAsWithAnyDatabase(@TempDir Path directory) throws Exception {
-        try (OneNode node = new OneNode(directory)) {
+    void templatesAndTransactionsWorkAsWithAnyDatabase() throws Exception {
+        try (OneNode node = OneNode.shared()) {
             new Driver(); // loading the class registers the driver
             DriverManagerDataSource source = new DriverManagerDataSource(node.url);
             JdbcTemplate template = new JdbcTemplate(source);

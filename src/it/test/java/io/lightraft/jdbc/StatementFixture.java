@@ -2,7 +2,6 @@ package io.lightraft.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** One node for a test class, and a connection to an empty schema for each test. */
@@ -27,8 +25,8 @@ abstract class StatementFixture {
     Statement statement;
 
     @BeforeAll
-    static void start(@TempDir Path directory) throws Exception {
-        node = new OneNode(directory);
+    static void start() throws Exception {
+        node = OneNode.shared();
     }
 
     @AfterAll

@@ -19,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 class FlywayTests {
 
     @Test
-    void migratesAndCleansWithOnlyTheUrl(@TempDir Path directory, @TempDir Path scripts) throws Exception {
+    void migratesAndCleansWithOnlyTheUrl(@TempDir Path scripts) throws Exception {
         Files.writeString(scripts.resolve("V1__tables.sql"), """
                 CREATE TABLE a(id INTEGER PRIMARY KEY AUTOINCREMENT);
                 CREATE TABLE b(a INT REFERENCES a);
                 CREATE TRIGGER t AFTER INSERT ON a BEGIN INSERT INTO b VALUES (new.id); END;
                 INSERT INTO a DEFAULT VALUES;
                 """);
-        try (OneNode node = new OneNode(directory)) {
+        try (OneNode node = OneNode.shared()) {
             Flyway flyway = Flyway.configure()
                     .dataSource(node.url, null, null)
                     .locations("filesystem:" + scripts)
@@ -43,14 +43,13 @@ class FlywayTests {
     /** Flyway has no lock of its own for SQLite. */
     @Test
     @Tag("thorough")
-    void instancesThatStartTogetherRunEachMigrationOnce(@TempDir Path directory, @TempDir Path scripts)
-            throws Exception {
+    void instancesThatStartTogetherRunEachMigrationOnce(@TempDir Path scripts) throws Exception {
         Files.writeString(scripts.resolve("V1__table.sql"), "CREATE TABLE a(n);");
         for (int version = 2; version <= 9; version++) {
             Files.writeString(scripts.resolve("V" + version + "__row.sql"), "INSERT INTO a VALUES (1);");
         }
         ExecutorService threads = Executors.newCachedThreadPool();
-        try (OneNode node = new OneNode(directory)) {
+        try (OneNode node = OneNode.shared()) {
             Callable<Integer> instance = () -> Flyway.configure()
                     .dataSource(node.url + "?begin=immediate", null, null)
                     .locations("filesystem:" + scripts)

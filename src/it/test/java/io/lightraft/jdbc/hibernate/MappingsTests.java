@@ -25,7 +25,6 @@ import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -53,7 +52,6 @@ import org.hibernate.annotations.SoftDelete;
 import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Takes an entity of each kind of mapping through its life, on H2 and on Lightraft. */
 @Tag("thorough")
@@ -238,15 +236,15 @@ class MappingsTests {
     }
 
     @Test
-    void entitiesComeBackAsFromH2(@TempDir Path directory) throws Exception {
-        try (OneNode node = new OneNode(directory)) {
+    void entitiesComeBackAsFromH2() throws Exception {
+        try (OneNode node = OneNode.shared()) {
             assertThat(life(node.url)).containsExactlyElementsOf(life("jdbc:h2:mem:mappings"));
         }
     }
 
     @Test
-    void parametersWithAnOffsetAreWrittenLikeTheirAttributes(@TempDir Path directory) throws Exception {
-        try (OneNode node = new OneNode(directory);
+    void parametersWithAnOffsetAreWrittenLikeTheirAttributes() throws Exception {
+        try (OneNode node = OneNode.shared();
                 SessionFactory db = new Configuration()
                         .addAnnotatedClass(Opening.class)
                         .setProperty("hibernate.connection.url", node.url + "?zone=Europe/Vienna")

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.jdbc.OneNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the same HQL on H2 and on Lightraft. In a query, {@code «a|b»} stands for one query with each choice. */
@@ -54,8 +52,8 @@ class SameAsH2Tests {
     private static SessionFactory h2;
 
     @BeforeAll
-    static void start(@TempDir Path directory) throws Exception {
-        node = new OneNode(directory);
+    static void start() throws Exception {
+        node = OneNode.shared();
         TimeZone.setDefault(TimeZone.getTimeZone("Asia/Kolkata"));
         lightraft = open(new Configuration().setProperty("hibernate.type.java_time_use_direct_jdbc", "true"), node.url);
         h2 = open(new Configuration(), "jdbc:h2:mem:company;TIME ZONE=Asia/Kolkata");

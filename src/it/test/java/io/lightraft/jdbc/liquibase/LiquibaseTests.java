@@ -65,9 +65,9 @@ class LiquibaseTests {
     Path folder;
 
     @BeforeAll
-    static void start(@TempDir Path directory) throws Exception {
+    static void start() throws Exception {
         System.setProperty("liquibase.analytics.enabled", "false");
-        node = new OneNode(directory);
+        node = OneNode.shared();
         connection = node.connect();
     }
 
