@@ -1,6 +1,5 @@
 package io.lightraft;
 
-import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
@@ -10,8 +9,6 @@ import org.springframework.boot.logging.LoggingSystem;
 
 /** Prepares the JVM for test classes that run at the same time. JUnit finds this listener by itself. */
 public final class SharedJvm implements LauncherSessionListener {
-
-    private static final long MAX_POLL_MILLIS = 100;
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
@@ -24,7 +21,5 @@ public final class SharedJvm implements LauncherSessionListener {
         }
         // The thread that failed may belong to another test.
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
-        Awaitility.setDefaultPollInterval(
-                (polls, previous) -> Duration.ofMillis(Math.min(MAX_POLL_MILLIS, 5 + 2 * previous.toMillis())));
     }
 }

@@ -142,9 +142,9 @@ class TransactionAdminTests {
             immediate.type("BEGIN IMMEDIATE; COMMIT");
             plain.type(write);
 
-            assertThat(awaitReport(now -> now.waiting() == 5).open())
-                    .extracting(Transaction::state)
-                    .containsExactly(State.COMMITTING, State.COMMITTING, State.WAITING, State.IDLE, State.WAITING);
+            List<State> states = List.of(State.COMMITTING, State.COMMITTING, State.WAITING, State.IDLE, State.WAITING);
+            awaitReport(now -> now.waiting() == 5
+                    && now.open().stream().map(Transaction::state).toList().equals(states));
             assertThat(metric("lock_waiting")).isEqualTo(5);
 
             holder.ask("COMMIT");
