@@ -70,9 +70,10 @@
     <thorough>false</thorough>
     <!-- Most tests end before the JVM's C2 compiler pays off. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
-    <!-- Each module's tests share one JVM: see junit-platform.properties in src/testing. -->
-    <argLine>${native-access} ${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmn512m
-      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+    <!-- Each module's tests share one JVM: see junit-platform.properties in src/testing. The sizes avoid full collections,
+         which pause all of them. Only Linux knows the last option. -->
+    <argLine>${native-access} ${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms1500m -Xmn512m
+      -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
     <!-- A named test is in only one of the modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
