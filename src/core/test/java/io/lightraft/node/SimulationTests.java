@@ -2,6 +2,7 @@ package io.lightraft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.LongRunning;
 import io.lightraft.Seeds;
 import io.lightraft.node.SimulationTally.Kind;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs whole clusters under faults, each determined by its seed. {@link Seeds} explains how to run other seeds. */
 @Tag("generated")
+@LongRunning
 class SimulationTests {
 
     @Test

@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 
 /** After its first start a cluster takes its members from its log, even if lightraft.toml names others. */
 @Tag("thorough")
+@LongRunning
 class ChangingMembersTests {
 
     @TempDir

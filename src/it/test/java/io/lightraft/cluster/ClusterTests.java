@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import io.lightraft.TestOutput;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Three nodes in one process, over real HTTP and real files. */
 @ExtendWith(TestOutput.class)
+@LongRunning
 class ClusterTests {
 
     private static final String TIMEOUT = "&timeout=2s";

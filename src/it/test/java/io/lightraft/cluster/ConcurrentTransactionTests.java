@@ -2,6 +2,7 @@ package io.lightraft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.LongRunning;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** BEGIN CONCURRENT, FOR UPDATE and checked snapshots, typed into nc at the two followers of a real cluster. */
+@LongRunning
 class ConcurrentTransactionTests {
 
     private static final String OK = "OK\n";

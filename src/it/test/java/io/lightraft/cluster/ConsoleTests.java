@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.openqa.selenium.Keys;
 
 /** Tests the console in a browser while nodes stop and start. */
 @Tag("thorough")
+@LongRunning
 class ConsoleTests extends ConsoleCluster {
 
     private static final String SCRIPT = "<script>document.title = 'evil'</script>";

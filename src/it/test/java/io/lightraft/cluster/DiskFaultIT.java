@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lightraft.LongRunning;
 import io.lightraft.node.storage.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Runs real processes on full disks (a small tmpfs), and on a disk whose fsync fails (strace injects the error). */
 @Tag("thorough")
+@LongRunning
 class DiskFaultIT {
 
     private static final Duration TIMEOUT = LocalCluster.TIMEOUT;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import io.lightraft.app.Launcher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Tests nodes whose data was deleted while they were down, with real disks and real HTTP. */
 @Tag("thorough")
+@LongRunning
 class EmptiedDiskTests {
 
     @TempDir

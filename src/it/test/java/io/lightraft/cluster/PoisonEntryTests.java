@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import io.lightraft.node.MutantLoader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No known statement causes such a crash, so this build adds an SQL function that does.
  */
 @Tag("thorough")
+@LongRunning
 class PoisonEntryTests {
 
     private static final String WRITE = "INSERT INTO t VALUES(end_process())";

@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes, which are killed, stopped and started while people and programs write. */
 @Tag("thorough")
+@LongRunning
 class ProcessIT {
 
     private static final Duration TIMEOUT = LocalCluster.TIMEOUT;

@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import io.lightraft.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Interactive transactions, typed into nc sessions on different nodes. */
+@LongRunning
 class TransactionTests {
 
     private static final Duration IDLE = Duration.ofMillis(6_000);

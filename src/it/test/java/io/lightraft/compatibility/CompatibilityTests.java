@@ -1,5 +1,6 @@
 package io.lightraft.compatibility;
 
+import io.lightraft.LongRunning;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * can be piped into {@code nc} and also posted as one string. {@code -Dcompatibility.case=PART} runs only some cases.
  */
 @Tag("generated")
+@LongRunning
 class CompatibilityTests {
 
     private static final boolean THOROUGH = Boolean.getBoolean("thorough");

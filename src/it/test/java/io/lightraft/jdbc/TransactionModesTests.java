@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -39,6 +40,7 @@ import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("LockNotBeforeTry") // each lock serves one test
 @ResourceLock("the static fields of TransactionModesTests")
+@LongRunning
 class TransactionModesTests {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.lightraft.LongRunning;
 import io.lightraft.nemesis.Network;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.springframework.util.FileSystemUtils;
  */
 @Tag("thorough")
 @ResourceLock(Network.LOCK)
+@LongRunning
 class KubernetesIT {
 
     private static final int PODS = 3;

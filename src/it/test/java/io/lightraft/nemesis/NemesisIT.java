@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.lightraft.LongRunning;
 import io.lightraft.linearizability.Result;
 import io.lightraft.linearizability.Verdict;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import org.springframework.util.FileSystemUtils;
  */
 @Tag("thorough")
 @ResourceLock(Network.LOCK)
+@LongRunning
 class NemesisIT {
 
     private static final int SHORT_SECONDS = 25;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.lightraft.LongRunning;
 import io.lightraft.backup.undo.StatementSearch.Match;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.Statement;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests finding statements in the backup, and undoing them on a live node. */
+@LongRunning
 class UndoTests {
 
     private static final String SCHEMA = "SELECT type, name, sql FROM sqlite_schema ORDER BY name";

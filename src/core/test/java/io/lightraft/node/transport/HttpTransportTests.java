@@ -5,6 +5,7 @@ import static io.lightraft.node.transport.TestNode.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import io.lightraft.common.HowTo;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.peer.Lineage;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@LongRunning
 class HttpTransportTests {
 
     @TempDir

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.Fastest;
+import io.lightraft.LongRunning;
 import io.lightraft.TestOutput;
 import io.lightraft.node.transport.peer.Peer;
 import io.lightraft.node.transport.peer.TransportConfig;
@@ -32,6 +33,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 
 /** Peers that come, go, come back, refuse or fall silent. */
 @ExtendWith(TestOutput.class)
+@LongRunning
 class PeerLifeTests {
 
     @TempDir

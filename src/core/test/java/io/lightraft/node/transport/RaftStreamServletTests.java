@@ -3,6 +3,7 @@ package io.lightraft.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import io.lightraft.TestOutput;
 import io.lightraft.node.transport.frame.FrameCodec;
 import io.lightraft.node.transport.peer.Lineage;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 
 @ExtendWith(TestOutput.class)
+@LongRunning
 class RaftStreamServletTests {
 
     private static final UUID RUN_1 = new UUID(0, 1);

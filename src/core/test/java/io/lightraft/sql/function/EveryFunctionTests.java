@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.lightraft.ChildJvm;
+import io.lightraft.LongRunning;
 import io.lightraft.sql.command.Rules;
 import java.io.File;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that no SQLite function makes two nodes differ. A driver with a new function fails here until somebody has
  * reviewed the function and added its name to the right list.
  */
+@LongRunning
 class EveryFunctionTests {
 
     /** Functions whose result depends only on their arguments, on every machine. */

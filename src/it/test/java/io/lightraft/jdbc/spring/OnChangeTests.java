@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.lightraft.LongRunning;
 import io.lightraft.TestOutput;
 import io.lightraft.embedded.LightraftAutoConfiguration;
 import io.lightraft.jdbc.Driver;
@@ -78,6 +79,7 @@ import org.springframework.web.client.RestClient;
 
 /** Applications with {@link OnChange} methods. Each has a pool of one connection, which its listeners must not keep. */
 @Timeout(60)
+@LongRunning
 class OnChangeTests {
 
     private static final ConditionFactory SOON =
