@@ -286,7 +286,7 @@ public final class Session {
             }
             sink.endOfRows();
         } else {
-            throw new IllegalStateException("no answer for " + result.getClass());
+            throw new IllegalStateException("unexpected statement result type: " + result.getClass());
         }
     }
 

@@ -156,7 +156,7 @@ public final class Raft {
      * @return false if the term is over, or this node has voted for another node in it
      */
     public boolean follow(long term, long leader) {
-        Invariant.check(lastIndex() == 0, "only a node with an empty log can be marked as having lost its vote");
+        Invariant.check(lastIndex() == 0, "follow() requires a node without data, but the log is not empty");
         boolean free = state.vote() == 0 || state.vote() == leader;
         if (term < state.term() || (term == state.term() && !free)) {
             return false;

@@ -41,7 +41,7 @@ import picocli.CommandLine.Unmatched;
         name = "train",
         customSynopsis = "lightraft train [SECONDS]",
         description = {
-            "Archive the classes that a node needs, for faster starts. Run it through bin/lightraft.",
+            "Create the JVM's class archive (CDS), for faster starts. Run it through bin/lightraft.",
             "SECONDS is how long to run under load. Default: as briefly as possible."
         })
 public final class TrainingRun extends Subcommand {

@@ -174,7 +174,7 @@ public final class EmbeddedAdmin {
         try {
             call = JsonMapper.shared().readValue(question, Call.class);
         } catch (RuntimeException e) {
-            throw new IOException("this release does not understand the call: " + e.getMessage(), e);
+            throw new IOException("this release can't parse the forwarded admin request: " + e.getMessage(), e);
         }
         return JsonMapper.shared().writeValueAsBytes(route(call));
     }

@@ -164,7 +164,7 @@ public final class Restore {
                         + ", they were never saved.");
             }
             if (target.index() != Long.MAX_VALUE && reached < target.index()) {
-                throw new IOException("the backup ends at index " + reached + "; " + target.index()
+                throw new IOException("the backup ends at index " + reached + "; entry " + target.index()
                         + " was never saved in " + branch.id());
             }
             if (target.equals(Target.NEWEST) && reached < branch.lastKnownIndex()) {
@@ -211,7 +211,7 @@ public final class Restore {
                     + ", but replayed with " + here.sqlite() + ", so floating-point results may differ. "
                     + (origin.release().equals(here.release())
                             ? "For an exact restore, see docs/embedded.md#restoring."
-                            : "Lightraft " + origin.release() + " with that SQLite restores it exactly."));
+                            : "For an exact restore, use Lightraft " + origin.release() + " with that SQLite."));
         }
     }
 

@@ -145,7 +145,7 @@ final class CopyMaker implements AutoCloseable {
         runChild(heapMib, job);
         if (!hasChildStarted && closed.getCount() > 0) { // as in a WAR file, whose classes aren't on the class path
             logger.info(
-                    "uploading and verifying the database copy in this process, as a child process can't: {}",
+                    "can't start a child process; uploading and verifying the database copy in this process: {}",
                     lastOutput);
             CopyProcess.run(job, place, this::processSaid);
         }

@@ -160,7 +160,7 @@ final class LogSaver {
         } catch (CompactedException e) {
             return List.of();
         } catch (IOException e) {
-            logger.warn("the backup continues without the data that this node can't read: {}", e.getMessage());
+            logger.warn("can't read log entries, so the backup will leave them out: {}", e.getMessage());
             return List.of();
         }
     }
@@ -286,7 +286,7 @@ final class LogSaver {
         if (reason == null) {
             return null;
         }
-        String warning = reason + " The backup continues in " + next.id();
+        String warning = reason + " The backup continues in folder " + next.id();
         logger.warn("{}", warning);
         return warning;
     }

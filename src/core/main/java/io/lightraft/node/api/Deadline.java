@@ -42,7 +42,7 @@ public record Deadline(long nanoTime) {
             if (e.getCause() instanceof ReplicaException known) {
                 throw known;
             }
-            throw new IllegalStateException("the replica failed", e.getCause());
+            throw new IllegalStateException("a request to this node's Raft replica failed unexpectedly", e.getCause());
         } catch (TimeoutException e) {
             throw late.get();
         } catch (InterruptedException e) {

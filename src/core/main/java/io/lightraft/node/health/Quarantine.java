@@ -89,7 +89,7 @@ public final class Quarantine {
             if (what != null) {
                 log.warn("{}", what);
             } else {
-                log.info("The compared nodes have equal data again");
+                log.info("The nodes' data no longer differs");
             }
         }
     }

@@ -193,7 +193,7 @@ public final class ProposalOrigin<R> {
             case HELD ->
                 "busy: timed out waiting for a transaction that holds the write lock. Nothing was done; retry shortly.";
             case BUSY -> "busy: the leader has too many writes in progress. Nothing was done; retry shortly.";
-            case APPENDED -> throw new IllegalArgumentException("an appended proposal was not refused");
+            case APPENDED -> throw new IllegalArgumentException("APPENDED is not a reason to refuse a proposal");
         };
     }
 

@@ -85,7 +85,7 @@ final class LogRecovery {
                 long number = Segment.numberIn(name);
                 if (previous != 0 && number != previous + 1) {
                     throw StorageException.Damaged.missing(
-                            files.describe(Segment.nameOf(previous + 1)), "the log segments before and after it exist");
+                            files.describe(Segment.nameOf(previous + 1)), "there is a gap in the log's segment files");
                 }
                 store.add(openSegment(name, number));
                 previous = number;

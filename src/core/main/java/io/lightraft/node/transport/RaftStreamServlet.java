@@ -59,7 +59,7 @@ public final class RaftStreamServlet extends HttpServlet {
             logRefusal(request, e);
             HttpTransport.refuse(response, e);
         } catch (RuntimeException e) {
-            log.error("A stream from {} failed", request.getRemoteAddr(), e);
+            log.error("A Raft stream from {} failed", request.getRemoteAddr(), e);
         } finally {
             MDC.remove("node");
         }
@@ -90,7 +90,7 @@ public final class RaftStreamServlet extends HttpServlet {
                     stream.deliver(transport.codec().decode(line));
                 }
             }
-            log.debug("The stream from {} ended", name);
+            log.debug("The Raft stream from {} ended", name);
             return ENDED;
         } catch (PeerRefusedException e) {
             return e;
@@ -98,7 +98,7 @@ public final class RaftStreamServlet extends HttpServlet {
             log.warn("Closing the stream from {}: {}", name, e.getMessage());
             return new PeerRefusedException(400, String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            log.debug("The stream from {} failed: {}", name, e.toString());
+            log.debug("The Raft stream from {} failed: {}", name, e.toString());
             return ENDED;
         }
     }

@@ -49,7 +49,7 @@ public final class HranaApi implements AutoCloseable {
         HttpRequestHandler batch =
                 once.apply((body, stream, baton, json) -> new Version1Reply(body, stream, json, true));
         String version = HranaApi.class.getPackage().getImplementationVersion();
-        HttpRequestHandler spoken = text("Hrana over HTTP, in JSON");
+        HttpRequestHandler spoken = text("This node supports libSQL's protocol (Hrana) over HTTP, with JSON.");
         HttpRequestHandler welcome =
                 text("This is a Lightraft node (replicated SQLite). GET /openapi.yaml describes its API.\n");
         routes = List.of(

@@ -63,7 +63,7 @@ final class Json {
             if (read != null) {
                 return read;
             }
-            throw invalid("the body is null");
+            throw invalid("the body is JSON null instead of an object");
         } catch (JacksonException e) {
             if (JsonErrors.isSyntaxError(e)) {
                 throw invalid("invalid JSON body" + JsonErrors.positionAndCause(e));

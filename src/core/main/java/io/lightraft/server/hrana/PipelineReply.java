@@ -94,7 +94,7 @@ final class PipelineReply implements ReplyWriter {
             } else if (request instanceof Close) {
                 writeDone("close"); // StreamHandler closes the stream afterwards
             } else {
-                throw new IllegalStateException("no handler for " + request.getClass());
+                throw new IllegalStateException("unsupported Hrana request type: " + request.getClass());
             }
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone

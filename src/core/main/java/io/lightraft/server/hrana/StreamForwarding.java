@@ -114,7 +114,7 @@ record StreamForwarding(Supplier<ReplicaStatus> status, NodeClient client, Clien
     }
 
     private static HranaException failure(NodeId node, IOException cause) {
-        String named = "node " + node + ", which has this stream, ";
+        String named = "node " + node + ", which holds this connection's stream, ";
         HranaError error;
         if (cause instanceof ConnectException) {
             error = HranaError.busy(named + "can't be reached. Nothing was done, and the stream's transaction is"

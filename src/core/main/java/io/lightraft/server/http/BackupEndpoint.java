@@ -49,7 +49,7 @@ record BackupEndpoint(Backups backups, String defaultFormat) implements ApiHandl
         try {
             return backups.take(options, small);
         } catch (IOException e) {
-            throw new HttpError(HttpError.INSUFFICIENT_STORAGE, "no backup: " + e.getMessage());
+            throw new HttpError(HttpError.INSUFFICIENT_STORAGE, "backup failed: " + e.getMessage());
         }
     }
 

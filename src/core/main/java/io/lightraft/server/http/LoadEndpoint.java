@@ -122,7 +122,7 @@ record LoadEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endp
         } else if (result instanceof StatementResult.Changed changed) {
             sink.changed(changed.rowsAffected(), changed.lastInsertRowid());
         } else if (result != null) {
-            throw new IllegalStateException("no handler for " + result.getClass());
+            throw new IllegalStateException("unexpected result type of a load: " + result.getClass());
         }
     }
 }

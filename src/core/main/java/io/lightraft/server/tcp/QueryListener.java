@@ -92,7 +92,7 @@ public final class QueryListener {
         SessionThreads threads = new SessionThreads(nodeId);
         acceptor = start(nodeId, "accept", () -> accept(nodeId, threads));
         Thread unused = start(nodeId, "watchdog", this::watch);
-        LOG.debug("Query listener on {}:{}", bindAddress, port());
+        LOG.debug("Listening for nc clients on {}:{}", bindAddress, port());
     }
 
     private static Thread start(NodeId nodeId, String name, Runnable work) {
@@ -170,7 +170,7 @@ public final class QueryListener {
 
     /** Refuses a client with one line. That fits into the socket's empty buffer, so the client can't block this thread. */
     private void refuse(Socket socket) throws IOException {
-        LOG.debug("Refusing {}: {} sessions", socket.getRemoteSocketAddress(), options.maxSessions());
+        LOG.debug("Refusing {}: limit of {} sessions reached", socket.getRemoteSocketAddress(), options.maxSessions());
         if (tls != null) {
             socket.close();
             return;

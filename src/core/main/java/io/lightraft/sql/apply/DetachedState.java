@@ -76,7 +76,7 @@ public final class DetachedState implements AutoCloseable {
             new EntryStatements(machine).applyFirst(entry, statements);
         } catch (SQLException e) {
             throw new IOException(
-                    "entry " + entry.index() + " can't be split at that statement: " + SqlErrors.message(e), e);
+                    "entry " + entry.index() + " can't be replayed up to that statement: " + SqlErrors.message(e), e);
         }
     }
 

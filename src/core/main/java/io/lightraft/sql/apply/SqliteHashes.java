@@ -156,7 +156,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
                 wait(INTERRUPT_AGAIN_MILLIS); // an interrupt between two statements has no effect on the second
             }
         } catch (SQLException e) {
-            throw new NodeFault("a reader of " + database.file() + " can't be interrupted", e);
+            throw new NodeFault("can't interrupt the content hash query on " + database.file(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -223,7 +223,7 @@ public final class ClientTransaction {
         } else if (fate instanceof CommitFate.Undecided || fate instanceof CommitFate.Forgotten) {
             return null;
         } else {
-            throw new IllegalStateException("no reply for " + fate);
+            throw new IllegalStateException("unexpected outcome of a COMMIT: " + fate);
         }
     }
 

@@ -275,7 +275,7 @@ final class SharedWriter implements AutoCloseable {
                 task.run();
             }
         } catch (RuntimeException | Error e) { // the other transactions still need this thread
-            log.error("A task failed on the writer of concurrent transactions", e);
+            log.error("Unexpected error in the thread that runs concurrent transactions", e);
         }
     }
 

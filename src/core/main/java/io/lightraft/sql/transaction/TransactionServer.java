@@ -165,7 +165,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         if (request.kind() == TransactionRequest.Kind.CLOSE) {
             ServedTransaction ended = open.get(request.transaction());
             if (ended != null) {
-                ended.live.close("its session ended it");
+                ended.live.close("the client's session closed it");
                 if (!ended.isAnswering()) { // a running statement may have to be interrupted again
                     open.remove(request.transaction());
                 }

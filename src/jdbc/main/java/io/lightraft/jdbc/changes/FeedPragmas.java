@@ -79,7 +79,7 @@ final class FeedPragmas {
                 }
                 changes.add(change(rows, op, moments));
             }
-            throw new IOException("the final position is missing");
+            throw new IOException("it does not end with a position in the change feed");
         } catch (IOException e) {
             throw new SQLNonTransientException("Invalid result of PRAGMA changes: " + e.getMessage() + ".", "XX000", e);
         } catch (SQLException e) {
@@ -109,7 +109,7 @@ final class FeedPragmas {
             case "d" -> Change.Op.DELETE;
             case "schema" -> Change.Op.SCHEMA;
             case "reset" -> Change.Op.RESET;
-            default -> throw new IOException("unknown op '" + op + "'");
+            default -> throw new IOException("unknown kind of change '" + op + "'");
         };
         return new Change(
                 row.getString("position"),

@@ -271,7 +271,7 @@ final class HttpStream implements HranaStream {
     private HttpAnswer exchange(String path, @Nullable JsonWriter json, String headers, Call call) throws IOException {
         NodeSocket now = socket;
         if (now == null) {
-            throw new NodeException(Reason.NOT_SENT, "not connected", null);
+            throw new NodeException(Reason.NOT_SENT, "not connected to any Lightraft node", null);
         }
         Deadline deadline = call.answerDeadline();
         try {

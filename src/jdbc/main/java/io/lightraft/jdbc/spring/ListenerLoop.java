@@ -179,7 +179,7 @@ final class ListenerLoop {
                     reader.keepName();
                 }
             } catch (SQLException e) {
-                log.debug(method + " could not renew the reservation of its consumer name", e);
+                log.debug(method + " could not renew its lease on the consumer name", e);
             } catch (InterruptedException e) {
                 return;
             }

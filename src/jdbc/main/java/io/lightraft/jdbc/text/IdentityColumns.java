@@ -62,7 +62,7 @@ public final class IdentityColumns {
         }
         for (int i = marker.first(); i <= marker.last(); i++) {
             if (tokens.word(i).matches("\\d+|-") && !tokens.is(i, "1")) {
-                throw refused(name, "ids start at 1 and grow by 1");
+                throw refused(name, "only a start and an increment of 1 are supported");
             }
         }
         int constraint = tokens.find(column.first() + 1, column.last() + 1, CONSTRAINTS);

@@ -105,7 +105,7 @@ public record RaftConfig(
         require(electionTimeoutTicks > heartbeatTicks, "electionTimeoutTicks must be more than heartbeatTicks");
         require(
                 !features.contains(Feature.LEASE_BASED_READS) || features.contains(Feature.CHECK_QUORUM),
-                "lease based reads need CHECK_QUORUM");
+                "LEASE_BASED_READS requires CHECK_QUORUM");
         features = Set.copyOf(features);
     }
 

@@ -172,7 +172,7 @@ public record Configuration(ConfState confState, SortedMap<Long, Progress> progr
          */
         private void checkSound() {
             for (Set<Long> named : List.of(incoming, outgoing, learners, learnersNext)) {
-                named.forEach(id -> require(members.containsKey(id), "no progress for " + id));
+                named.forEach(id -> require(members.containsKey(id), "no replication state for member " + id));
             }
             for (long id : learnersNext) {
                 require(outgoing.contains(id), id + " is a pending learner, but not a voter in the outgoing config");
@@ -180,7 +180,7 @@ public record Configuration(ConfState confState, SortedMap<Long, Progress> progr
             }
             for (long id : learners) {
                 require(!outgoing.contains(id) && !incoming.contains(id), id + " is both voter and learner");
-                require(member(id).isLearner(), id + " is a learner, but not tracked as one");
+                require(member(id).isLearner(), "learner " + id + " has the replication state of a voter");
             }
             require(
                     !outgoing.isEmpty() || learnersNext.isEmpty(),

@@ -73,7 +73,7 @@ public final class UnstableLog {
     List<Entry> slice(long low, long high) {
         Invariant.check(
                 offset <= low && low <= high && high <= offset + entries.size(),
-                "unstable entries [",
+                "unpersisted log entries [",
                 low,
                 ", ",
                 high,

@@ -37,7 +37,7 @@ public final class PlaceException extends IOException {
 
     /** The failure of calls that were in progress when the place was closed, or were made later. */
     public static PlaceException closed(String place) {
-        return new PlaceException(place + " is closed", false, null);
+        return new PlaceException("the backup location " + place + " is closed", false, null);
     }
 
     /** Whether the same call may succeed later without anybody changing anything. */

@@ -39,7 +39,7 @@ public interface StateFile {
      * @throws IOException when that failed; the state itself is unharmed
      */
     default long rewriteTo(Path target) throws IOException {
-        throw new IOException("this state can't be rewritten");
+        throw new IOException("this state machine does not support rewriting its file (vacuum)");
     }
 
     /**

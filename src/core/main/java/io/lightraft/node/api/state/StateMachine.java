@@ -32,7 +32,7 @@ public interface StateMachine<R> {
 
     /** Records an entry as a failed write, because no member can apply it. That is on disk when this returns. */
     default R applyAsFailed(CommittedEntry entry) {
-        throw new IllegalStateException("this state machine does not support failed entries");
+        throw new IllegalStateException("this state machine does not support skipping a log entry");
     }
 
     /**

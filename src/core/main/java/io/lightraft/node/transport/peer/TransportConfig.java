@@ -34,7 +34,7 @@ public record TransportConfig(
                     + " electionTimeoutMillis, but they are " + keepAliveMillis + " and " + electionTimeoutMillis);
         }
         if (maxQueuedFrames < 1 || maxQueuedBytes < 1 || maxLineBytes < 1) {
-            throw new IllegalArgumentException("the transport's limits must be positive");
+            throw new IllegalArgumentException("maxQueuedFrames, maxQueuedBytes and maxLineBytes must be positive");
         }
     }
 

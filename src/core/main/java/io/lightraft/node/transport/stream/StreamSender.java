@@ -256,7 +256,11 @@ final class StreamSender {
         failures++;
         if (isNew(failure.reason())) {
             if (failure.refused() && (lane == Lane.CONTROL || failure.status() != PeerRefusedException.NOT_A_MEMBER)) {
-                log.warn("Node {} refuses our stream ({}): {}", link.peer().nodeId(), lane.label(), failure.reason());
+                log.warn(
+                        "Node {} refused the Raft stream ({}): {}",
+                        link.peer().nodeId(),
+                        lane.label(),
+                        failure.reason());
             } else {
                 logEvent((wasUp ? "was lost: " : "can't be opened yet: ") + failure.reason());
             }

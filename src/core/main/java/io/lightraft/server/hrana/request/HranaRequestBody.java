@@ -32,7 +32,7 @@ public record HranaRequestBody(
         statements = List.copyOf(requireNonNullElse(statements, List.of()));
         int close = requests.indexOf(new StreamRequest.Close());
         if (close >= 0 && close < requests.size() - 1) {
-            throw new IllegalArgumentException("close must be the last request");
+            throw new IllegalArgumentException("a close request must be the last one in its pipeline");
         }
     }
 

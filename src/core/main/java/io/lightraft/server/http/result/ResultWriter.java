@@ -71,7 +71,7 @@ public final class ResultWriter implements ResultSink {
     public void row(@Nullable Object[] values) throws IOException {
         List<ColumnFormat> formats = columns;
         if (formats == null) {
-            throw new IllegalStateException("a row without columns");
+            throw new IllegalStateException("a result row was written before the result's columns");
         }
         io(() -> {
             if (!rowsBegun) {
@@ -225,7 +225,7 @@ public final class ResultWriter implements ResultSink {
     private void endResult(@Nullable String error) {
         List<ColumnFormat> formats = columns;
         if (formats == null) {
-            throw new IllegalStateException("the end of rows without columns");
+            throw new IllegalStateException("a result was ended before its columns were written");
         }
         if (rowsBegun) {
             json.writeEndArray();

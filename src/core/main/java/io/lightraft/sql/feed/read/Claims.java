@@ -91,7 +91,7 @@ public final class Claims {
             return JsonMapper.shared()
                     .writeValueAsBytes(decide(JsonMapper.shared().readValue(json, Request.class)));
         } catch (JacksonException e) {
-            throw new IOException("malformed claim", e);
+            throw new IOException("invalid JSON in a request to reserve a consumer name", e);
         }
     }
 

@@ -218,7 +218,7 @@ public final class LikePattern {
         } else if (item instanceof Item.Never) {
             return false;
         }
-        throw new IllegalStateException("nothing matches " + item.getClass());
+        throw new IllegalStateException("unexpected element in a LIKE or GLOB pattern: " + item.getClass());
     }
 
     /**
