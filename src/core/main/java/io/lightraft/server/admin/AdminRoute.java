@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.springframework.http.HttpMethod;
 
 /**
- * A call below {@code /admin}. It is for admins only, except the few that {@code server.http.HttpListener} names.
+ * A call below {@code /admin}. It is for admins only, except the few that {@code server.http.HttpApi} names.
  *
  * @param path the path below {@code /admin/}; a part in braces is a variable
  * @param onLeader whether other nodes forward the request to the leader
