@@ -69,6 +69,11 @@ abstract class StatementFixture {
         return text(statement.executeQuery(sql));
     }
 
+    String keys(String insert) throws SQLException {
+        statement.executeUpdate(insert, Statement.RETURN_GENERATED_KEYS);
+        return text(statement.getGeneratedKeys());
+    }
+
     ResultSet firstRow(String sql) throws SQLException {
         ResultSet row = statement.executeQuery(sql);
         assertThat(row.next()).isTrue();
