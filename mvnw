@@ -108,6 +108,13 @@ trim() {
 scriptDir="$(dirname "$0")"
 scriptName="$(basename "$0")"
 
+# Lightraft's addition: tests and lint run in several modules at once. .mvn/maven.config would do that for
+# spring-boot:run too, which should build only what the server needs.
+case " $* " in
+*" -T"* | *" --threads"*) ;;
+*" test "* | *" verify "*) set -- -T3 "$@" ;;
+esac
+
 # Lightraft's addition: an installed Maven is used where it is new enough, which is 3.6.3 for Spring Boot.
 set_java_home || exit 1
 if command -v mvn >/dev/null; then

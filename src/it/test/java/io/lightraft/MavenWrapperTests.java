@@ -89,9 +89,19 @@ class MavenWrapperTests {
         installAll("wget", "unzip");
         pin("distributionSha256Sum", archiveZip());
 
-        assertThat(run("-q", "verify")).isEqualTo(new Outcome(0, "downloaded Maven: -q verify\n"));
+        assertThat(run("-q", "package")).isEqualTo(new Outcome(0, "downloaded Maven: -q package\n"));
         assertThat(run("clean")).isEqualTo(new Outcome(0, "downloaded Maven: clean\n"));
         assertThat(requests).containsExactly(IN_REPOSITORY + ".zip");
+    }
+
+    @Test
+    void onlyTestsRunInSeveralModulesAtOnce() throws Exception {
+        installAll("wget", "unzip");
+        pin("distributionSha256Sum", archiveZip());
+
+        assertThat(run("clean", "verify")).isEqualTo(new Outcome(0, "downloaded Maven: -T3 clean verify\n"));
+        assertThat(run("test", "-T1")).isEqualTo(new Outcome(0, "downloaded Maven: test -T1\n"));
+        assertThat(run("spring-boot:run")).isEqualTo(new Outcome(0, "downloaded Maven: spring-boot:run\n"));
     }
 
     @Test
@@ -99,7 +109,7 @@ class MavenWrapperTests {
         installAll("curl", "unzip");
         pin("distributionSha256Sum", archiveZip());
 
-        assertThat(run("verify")).isEqualTo(new Outcome(0, "downloaded Maven: verify\n"));
+        assertThat(run("package")).isEqualTo(new Outcome(0, "downloaded Maven: package\n"));
     }
 
     @Test
@@ -107,7 +117,7 @@ class MavenWrapperTests {
         installAll("unzip");
         pin("distributionSha256Sum", archiveZip());
 
-        assertThat(run("verify")).isEqualTo(new Outcome(0, "downloaded Maven: verify\n"));
+        assertThat(run("package")).isEqualTo(new Outcome(0, "downloaded Maven: package\n"));
     }
 
     @Test
@@ -115,7 +125,7 @@ class MavenWrapperTests {
         installAll("wget", "tar");
         pin("tarGzSha256Sum", archiveTarGz());
 
-        assertThat(run("verify")).isEqualTo(new Outcome(0, "downloaded Maven: verify\n"));
+        assertThat(run("package")).isEqualTo(new Outcome(0, "downloaded Maven: package\n"));
         assertThat(requests).containsExactly(IN_REPOSITORY + ".tar.gz");
     }
 
@@ -125,9 +135,9 @@ class MavenWrapperTests {
         archiveZip();
         archiveTarGz();
 
-        Outcome zip = run("verify");
+        Outcome zip = run("package");
         Files.delete(bin.resolve("unzip"));
-        Outcome tarGz = run("verify");
+        Outcome tarGz = run("package");
 
         assertThat(List.of(zip, tarGz)).allSatisfy(outcome -> {
             assertThat(outcome.code()).isEqualTo(1);
@@ -141,7 +151,7 @@ class MavenWrapperTests {
     void anArchiveThatIsNotThereIsAnError() throws Exception {
         installAll("wget", "unzip");
 
-        Outcome outcome = run("verify");
+        Outcome outcome = run("package");
 
         assertThat(outcome.code()).isEqualTo(1);
         assertThat(outcome.output()).contains("Failed to fetch");
@@ -164,7 +174,7 @@ class MavenWrapperTests {
         for (String version : List.of("3.6.2", "3.5.4", "2.2.1", "")) {
             installMaven(version);
 
-            assertThat(run("verify")).isEqualTo(new Outcome(0, "downloaded Maven: verify\n"));
+            assertThat(run("package")).isEqualTo(new Outcome(0, "downloaded Maven: package\n"));
         }
     }
 
@@ -172,7 +182,7 @@ class MavenWrapperTests {
     void aBrokenJavaHomeIsTold() throws Exception {
         environment = Map.of("PATH", bin.toString(), "HOME", "/nowhere", "JAVA_HOME", "/no/jdk");
 
-        Outcome outcome = run("verify");
+        Outcome outcome = run("package");
 
         assertThat(outcome.code()).isEqualTo(1);
         assertThat(outcome.output())
@@ -184,7 +194,7 @@ class MavenWrapperTests {
     void aMachineWithoutAJdkIsTold() throws Exception {
         environment = Map.of("PATH", bin.toString(), "HOME", "/nowhere");
 
-        assertThat(run("verify"))
+        assertThat(run("package"))
                 .isEqualTo(new Outcome(
                         1,
                         "The java/javac command does not exist in PATH nor is JAVA_HOME set, so mvnw cannot run.\n"));
