@@ -80,6 +80,9 @@
     <!-- The tests of a module that open ports or start nodes. They run in ./mvnw verify, after packaging. -->
     <integration.tests>**/*IT.java</integration.tests>
 
+    <!-- Nothing is published before src/it and src/lint have passed. -->
+    <deployAtEnd>true</deployAtEnd>
+
     <skipTests>false</skipTests>
     <unit.skip>${skipTests}</unit.skip>
     <lint.skip>${skipTests}</lint.skip>
