@@ -70,10 +70,13 @@
     <thorough>false</thorough>
     <!-- Most tests end before the JVM's C2 compiler pays off. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- Test classes must not wait for each other's tasks. With 1, CompletableFuture starts a thread for each. -->
+    <test.commonPool>1</test.commonPool>
     <!-- Each module's tests share one JVM: see junit-platform.properties in src/testing. The sizes avoid full collections,
          which pause all of them. Only Linux knows the last option. -->
     <argLine>${native-access} ${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms1500m -Xmn512m
-      -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+      -XX:MetaspaceSize=256m -Djava.util.concurrent.ForkJoinPool.common.parallelism=${test.commonPool}
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
     <!-- A named test is in only one of the modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -347,6 +350,16 @@
         <excludedGroups/>
         <thorough>true</thorough>
         <test.compiler/>
+      </properties>
+    </profile>
+    <!-- From JDK 25 on, CompletableFuture always uses the common pool. -->
+    <profile>
+      <id>jdk25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <test.commonPool>16</test.commonPool>
       </properties>
     </profile>
   </profiles>
