@@ -89,7 +89,7 @@
     <skipTests>false</skipTests>
     <unit.skip>${skipTests}</unit.skip>
     <lint.skip>${skipTests}</lint.skip>
-    <!-- .ci/run also lints the tests, and checks the format. -->
+    <!-- .ci/run lints the tests too. -->
     <lint.tests.skip>true</lint.tests.skip>
     <!-- The checks that are off are a matter of taste. -->
     <error-prone>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF
@@ -216,13 +216,12 @@
           </execution>
         </executions>
       </plugin>
-      <!-- One formatter, so nobody argues about formatting: ./mvnw spotless:apply. -->
+      <!-- One formatter, so nobody argues about formatting: ./mvnw spotless:apply. .ci/run checks it. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.12.0</version>
         <configuration>
-          <checkSkip>${lint.tests.skip}</checkSkip>
           <java>
             <includes>
               <include>main/java/**/*.java</include>
@@ -234,12 +233,6 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals><goal>check</goal></goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
