@@ -2,7 +2,6 @@ package io.lightraft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.LongRunning;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -10,7 +9,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Shows that the simulation finds bugs: it must catch each planted bug within a given number of seeds. */
-@LongRunning
 class PlantedBugTests {
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.lightraft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.storage.DurableLogOptions;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests whole replicas, with their real threads and files. */
+@LongRunning
 class ReplicaTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -3,6 +3,7 @@ package io.lightraft.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.LongRunning;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.apply.Log;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.Function;
 
 /** Queries that ignore the interrupt. A function that blocks until the test releases it stands in for SQLite's own. */
+@LongRunning
 class StuckReaderTests {
 
     private static final Duration SHORT = Duration.ofMillis(100);

@@ -1,5 +1,6 @@
 package io.lightraft.cluster;
 
+import io.lightraft.LongRunning;
 import io.lightraft.Seeds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Generated sequences of statements give the same results on a cluster as on plain SQLite. */
 @Tag("thorough")
 @Tag("generated")
+@LongRunning
 class ClusterDifferentialTests {
 
     private static LocalCluster cluster;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;
 
 /** Three nodes in this process. Each is started and stopped separately, as from a command line. */
@@ -94,20 +95,21 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Waits until all running nodes are ready and name the same leader. */
     public int awaitLeader() {
-        await().atMost(TIMEOUT).untilAsserted(() -> {
+        soon().untilAsserted(() -> {
             List<JsonNode> views = new ArrayList<>();
             for (int node : running.keySet()) {
                 assertThat(http(node).get("/readyz").status()).isEqualTo(200);
                 views.add(http(node).raft().get("leaderId"));
             }
             assertThat(views.stream().distinct()).hasSize(1);
+            assertThat(views.get(0).asInt(-1)).isEqualTo(leader());
         });
         return leader();
     }
 
     /** Waits until all nodes have applied the same entries. */
     public void awaitSameIndex() {
-        await().atMost(TIMEOUT).untilAsserted(() -> {
+        soon().untilAsserted(() -> {
             List<Long> applied = new ArrayList<>();
             for (int node : running.keySet()) {
                 JsonNode raft = http(node).raft();
@@ -116,6 +118,11 @@ public final class LocalCluster implements AutoCloseable {
             }
             assertThat(applied.stream().distinct()).hasSize(1);
         });
+    }
+
+    /** Waits for a condition that usually holds already, so the first check comes without a delay. */
+    public static ConditionFactory soon() {
+        return await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20));
     }
 
     /** Stops all nodes, followers first, so that no election adds an entry that only some nodes get. */

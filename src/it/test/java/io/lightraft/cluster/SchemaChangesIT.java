@@ -3,6 +3,7 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.lightraft.LongRunning;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * lose no row. Skipped if npm is not installed.
  */
 @Tag("thorough")
+@LongRunning
 class SchemaChangesIT {
 
     private static final int STEPS = 4;

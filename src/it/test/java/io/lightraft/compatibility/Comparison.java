@@ -2,7 +2,6 @@ package io.lightraft.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.lightraft.cluster.ClusterFiles;
 import io.lightraft.cluster.HttpSql;
@@ -14,7 +13,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +27,6 @@ final class Comparison implements AutoCloseable {
             + " ORDER BY type DESC, sql NOT LIKE '%REFERENCES%'";
 
     private static final String LONG_STATEMENTS = "?limit_sql_length=100000000";
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int STATEMENT_TIMEOUT_MILLIS = 50_000;
 
     /** Lowers the step limit, so that tens of thousands of rows are too much for one log entry, not only a million. */
@@ -56,7 +53,7 @@ final class Comparison implements AutoCloseable {
     void begin() throws IOException {
         Files.deleteIfExists(plain);
         HttpSql node = cluster.http(node());
-        await().atMost(TIMEOUT).untilAsserted(() -> {
+        LocalCluster.soon().untilAsserted(() -> {
             List<String> statements = new ArrayList<>(
                     List.of("PRAGMA foreign_keys = OFF", "PRAGMA user_version = 0", "PRAGMA application_id = 0"));
             statements.addAll(node.rows(LEFT));

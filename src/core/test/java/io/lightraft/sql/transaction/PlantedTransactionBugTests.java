@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.LongRunning;
 import io.lightraft.node.MutantLoader;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
 /** Shows that the tests of transactions find bugs: each planted bug must fail the test named for it. */
+@LongRunning
 class PlantedTransactionBugTests {
 
     @ParameterizedTest
