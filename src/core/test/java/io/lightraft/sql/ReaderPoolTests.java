@@ -107,7 +107,7 @@ class ReaderPoolTests {
             @Override
             public void row(@Nullable Object[] values) throws IOException {
                 super.row(values);
-                if (rows == 200_000) { // the rows would add up to 800 MB if they were kept
+                if (rows % 50_000 == 0) { // the rows would add up to 800 MB if they were kept
                     System.gc();
                     most[0] = Math.max(most[0], runtime.totalMemory() - runtime.freeMemory());
                 }
