@@ -13,7 +13,7 @@ public record Rules(int version) {
      * The newest rules. Their version is also the newest format of commands and of Lightraft's own tables. They may be
      * extended until a release ships them.
      */
-    public static final Rules NEWEST = new Rules(5);
+    public static final Rules NEWEST = new Rules(6);
 
     private boolean areAtLeast(int wanted) {
         return version >= wanted;

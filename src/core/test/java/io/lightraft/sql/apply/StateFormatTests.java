@@ -16,6 +16,7 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.ResultCodec;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
@@ -45,6 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Pins the formats of commands, stored results and Lightraft's own tables, which are also a snapshot's metadata. */
 class StateFormatTests {
+
+    private static final int TOO_NEW = Rules.NEWEST.version() + 1;
 
     private static final UUID ID = new UUID(1, 2);
 
@@ -272,11 +275,27 @@ class StateFormatTests {
     }
 
     @Test
+    void aNewClusterCanBeginWithVersion5AndKeepsItsChangeFeed() throws Exception {
+        try (SqliteStateMachine machine = open()) {
+            machine.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+            Log log = new Log(1);
+            machine.apply(List.of(log.entry(new Command.RaiseRules(5))));
+
+            assertThat(machine.rules().inForce().getAsInt()).isEqualTo(5);
+            assertThat(machine.allowsGroupCommit()).isTrue();
+            assertThat(tables(machine)).containsEntry("_lightraft_feed", fifth.text("_lightraft_feed"));
+
+            machine.apply(List.of(log.entry(new Command.RaiseRules(6))));
+            assertThat(machine.rules().inForce().getAsInt()).isEqualTo(6);
+        }
+    }
+
+    @Test
     void aNewerNumberIsRefusedInOneLine() throws Exception {
         byte[] command = golden.bytes("write");
-        command[0] = 6;
+        command[0] = (byte) TOO_NEW;
         assertThatThrownBy(() -> CommandCodec.decode(ByteBuffer.wrap(command)))
-                .hasMessageContaining("command format version 6 is not supported");
+                .hasMessageContaining("command format version " + TOO_NEW + " is not supported");
         byte[] results = golden.bytes("results");
         results[0] = 2;
         assertThatThrownBy(() -> ResultCodec.decode(results))
@@ -284,23 +303,23 @@ class StateFormatTests {
 
         Path copy = directory.resolve("copy");
         try (SqliteStateMachine machine = open()) {
-            assertThatThrownBy(() -> machine.apply(List.of(new Log(0).entry(new Command.RaiseRules(6)))))
+            assertThatThrownBy(() -> machine.apply(List.of(new Log(0).entry(new Command.RaiseRules(TOO_NEW)))))
                     .isInstanceOf(UnappliableEntryException.class)
-                    .hasMessageContaining("rules of version 6, which this release does not support");
+                    .hasMessageContaining("rules of version " + TOO_NEW + ", which this release does not support");
             try (WriteConnection writer = new WriteConnection(machine.file(), machine.limits())) {
-                writer.execute("UPDATE _lightraft_state SET format_version = 6");
+                writer.execute("UPDATE _lightraft_state SET format_version = " + TOO_NEW);
             }
             assertThatThrownBy(() -> machine.copyTo(copy))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContainingAll("has format version 6", "start a newer release");
+                    .hasMessageContainingAll("has format version " + TOO_NEW, "start a newer release");
             assertThatThrownBy(() -> machine.inspect(copy))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContainingAll("can't read " + copy, "has format version 6");
+                    .hasMessageContainingAll("can't read " + copy, "has format version " + TOO_NEW);
         }
         assertThatThrownBy(this::open)
                 .isInstanceOf(NodeFault.class)
                 .hasMessageContainingAll(
-                        "can't open the database " + directory.resolve("x.sqlite"), "has format version 6");
+                        "can't open the database " + directory.resolve("x.sqlite"), "has format version " + TOO_NEW);
     }
 
     private static Command oldWrite() {
