@@ -161,6 +161,10 @@ final class BatchApplier {
             hashes.hashContent();
             return;
         }
+        if (command instanceof Command.Register register && !RefusedStatements.isRefusal(register.name())) {
+            database.readRegistry(); // users, tokens and locks mean nothing to a statement
+            return;
+        }
         boolean changedCluster = command instanceof Command.ChangeSettings
                 || command instanceof Command.Register
                 || command instanceof Command.RaiseRules;

@@ -92,8 +92,12 @@ final class OpenDatabase {
         skips = new HashSet<>(writer.jdbc().queryForList("SELECT entry_index FROM _lightraft_skips", Long.class));
         lineage = InternalTables.lineage(writer.jdbc());
         rulesVersion = InternalTables.version(writer.jdbc());
-        registry = InternalTables.registry(writer.jdbc());
+        readRegistry();
         readSchemaAnew();
+    }
+
+    void readRegistry() {
+        registry = InternalTables.registry(writer.jdbc());
     }
 
     Path file() {

@@ -41,10 +41,15 @@ public final class RefusedStatements {
 
     private RefusedStatements() {}
 
+    /** Whether a name in the registry stands for a refused statement. */
+    static boolean isRefusal(String name) {
+        return name.startsWith(PREFIX);
+    }
+
     static RefusedStatements read(WriteConnection writer) {
         RefusedStatements refused = new RefusedStatements();
         InternalTables.registry(writer.jdbc()).forEach((name, value) -> {
-            if (name.startsWith(PREFIX)) {
+            if (isRefusal(name)) {
                 String[] parts = name.split("/");
                 refused.byHash
                         .computeIfAbsent(parts[2], hash -> new TreeMap<>())
@@ -115,7 +120,7 @@ public final class RefusedStatements {
     public static Map<Long, Map<String, String>> list(Map<String, String> registry) {
         Map<Long, Map<String, String>> refused = new TreeMap<>();
         registry.forEach((name, value) -> {
-            if (name.startsWith(PREFIX)) {
+            if (isRefusal(name)) {
                 refused.computeIfAbsent(Long.parseLong(name.split("/")[1]), index -> new TreeMap<>())
                         .put(name, value.substring(value.indexOf(' ') + 1));
             }
