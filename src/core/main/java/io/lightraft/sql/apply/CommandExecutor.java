@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
@@ -225,7 +226,26 @@ public final class CommandExecutor implements AutoCloseable {
         return result;
     }
 
-    /** Runs a statement that was recorded. */
+    /** Whether a recorded transaction can continue after this failure, once its earlier statements have run again. */
+    public boolean failsAlone(TransactionLost loss) {
+        return rules.treatHeavyFailuresAlike() && SqlErrors.isConstraint(loss.failure.code());
+    }
+
+    /**
+     * Runs a statement that was recorded.
+     *
+     * @param known its failure, if it is known to roll back the SQLite transaction. It is not run then
+     */
+    public StatementResult repeat(RecordedStatement recorded, StatementResult.@Nullable Failed known)
+            throws TransactionLost, SQLException {
+        lost = known == null ? Map.of() : Map.of(0, known);
+        try {
+            return repeat(recorded);
+        } finally {
+            lost = Map.of();
+        }
+    }
+
     StatementResult repeat(RecordedStatement recorded) throws TransactionLost, SQLException {
         counts.ready();
         Statement statement = recorded.statement();

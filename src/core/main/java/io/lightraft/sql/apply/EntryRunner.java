@@ -225,7 +225,9 @@ record EntryRunner(OpenDatabase database) {
                 throw loss;
             }
         } else if (command instanceof Command.Transaction transaction) {
-            return Replay.replay(database.executor(), transaction, from);
+            return Replay.replay(database.executor(), transaction, from, work.lost());
+        } else if (command instanceof Command.FailedWrite failed) {
+            return CommandOutcome.of(failed.results(), from);
         } else if (command instanceof Command.Import rows) {
             return new ImportRunner(database, work, header).run(rows, from);
         } else if (command instanceof Command.HashContent) {

@@ -128,16 +128,28 @@ public final class EntryStatements {
     }
 
     private void run(Command.Transaction transaction, int count, Listener listener) throws SQLException {
-        begin(transaction);
-        database.executor().start(transaction.session(), database.state().lastInsertRowid());
-        Iterator<RecordedStatement> statements = transaction.statements().iterator();
-        try {
-            for (int i = 0; i < count; i++) {
-                RecordedStatement recorded = statements.next();
-                listener.accept(recorded.statement(), database.executor().repeat(recorded));
+        Map<Integer, StatementResult.Failed> failing = new HashMap<>();
+        int reported = 0;
+        while (true) {
+            begin(transaction);
+            database.executor().start(transaction.session(), database.state().lastInsertRowid());
+            Iterator<RecordedStatement> statements = transaction.statements().iterator();
+            try {
+                for (int i = 0; i < count; i++) {
+                    RecordedStatement recorded = statements.next();
+                    StatementResult result = database.executor().repeat(recorded, failing.get(i));
+                    if (i == reported) {
+                        listener.accept(recorded.statement(), result);
+                        reported++;
+                    }
+                }
+                return;
+            } catch (TransactionLost e) {
+                if (!database.executor().failsAlone(e) || failing.putIfAbsent(reported, e.failure) != null) {
+                    return; // applying the entry finds the same, and reports a conflict
+                }
+                database.writer().rollback();
             }
-        } catch (TransactionLost e) {
-            // Applying the entry finds the same, and reports a conflict.
         }
     }
 

@@ -9,6 +9,7 @@ import io.lightraft.sql.table.RunningHash;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
@@ -26,10 +27,16 @@ public final class Replay {
     /**
      * Runs the statements in the open transaction. If the outcome is {@link #CONFLICT}, the caller must roll back.
      *
+     * @param failing the statements that are known to roll back the SQLite transaction, by their numbers
+     * @throws CommandExecutor.TransactionLost after adding one to {@code failing}; roll back, and call this again
      * @throws SQLException on a failure of this node
      */
     static CommandExecutor.CommandOutcome replay(
-            CommandExecutor executor, Command.Transaction transaction, AppliedState from) throws SQLException {
+            CommandExecutor executor,
+            Command.Transaction transaction,
+            AppliedState from,
+            Map<Integer, StatementResult.Failed> failing)
+            throws SQLException, CommandExecutor.TransactionLost {
         CommandExecutor.CommandOutcome conflict = CommandExecutor.CommandOutcome.of(List.of(CONFLICT), from);
         if (transaction.base() != from.lastSqlIndex()) {
             return conflict;
@@ -42,7 +49,7 @@ public final class Replay {
         int number = 0;
         try {
             for (RecordedStatement recorded : transaction.statements()) {
-                StatementResult result = executor.repeat(recorded);
+                StatementResult result = executor.repeat(recorded, failing.get(number));
                 digest = RunningHash.fold(digest, number++, List.of(result));
                 if (keepsAll) {
                     results.add(result);
@@ -51,6 +58,9 @@ public final class Replay {
         } catch (CommandExecutor.TransactionLost lost) {
             if (lost.failure.code() == SqlErrors.FULL) {
                 throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
+            }
+            if (executor.failsAlone(lost) && failing.putIfAbsent(number, lost.failure) == null) {
+                throw lost;
             }
             return conflict; // this would have ended the transaction when it was recorded
         }

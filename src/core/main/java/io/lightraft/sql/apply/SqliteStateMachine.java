@@ -8,6 +8,8 @@ import io.lightraft.node.api.state.StateCopy;
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
+import io.lightraft.node.api.state.StateMachine.DiskSpaceWaiter;
 import io.lightraft.node.api.state.UnappliableEntryException;
 import io.lightraft.node.api.state.WriteBlocker;
 import io.lightraft.sql.command.Command;
@@ -104,6 +106,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     /** Returns the index of the last entry that is applied to the file. Thread-safe. */
     public long appliedIndex() {
         return database.state().index();
+    }
+
+    /** Returns the last_insert_rowid() that the last applied entry left. Thread-safe. */
+    public long lastInsertRowid() {
+        return database.state().lastInsertRowid();
     }
 
     /**

@@ -83,6 +83,9 @@ public sealed interface Command {
         }
     }
 
+    /** Stores the results of a write that failed on the leader and changed nothing, for when it is sent again. */
+    record FailedWrite(IdempotencyKey key, List<StatementResult> results) implements Command {}
+
     /** A piece of a command that is too long for one entry. It is kept until {@link Assembled} comes. */
     record Part(UUID command, int number, byte[] bytes) implements Command {}
 

@@ -52,6 +52,7 @@ public final class CommandCodec {
     private static final byte LOAD = 6;
     private static final byte REGISTER = 7;
     private static final byte RAISE_RULES_WITH_ENGINES = 8;
+    private static final byte FAILED_WRITE = 9;
     private static final byte IMPORT = 20;
 
     /** The format version of the other commands that format 1 can't express. */
@@ -62,6 +63,9 @@ public final class CommandCodec {
 
     /** The format version that added {@link #RAISE_RULES_WITH_ENGINES} and {@link #IMPORT}. */
     private static final int FORMAT_5 = 5;
+
+    /** The format version that added {@link #FAILED_WRITE}. */
+    private static final int FORMAT_6 = 6;
 
     private static final int SHA256_BYTES = 32;
     private static final int BYTES_BEFORE_FILE = 3 + Long.BYTES + SHA256_BYTES;
@@ -121,6 +125,12 @@ public final class CommandCodec {
             out.writeByte(REGISTER);
             ValueCodec.writeText(out, register.name());
             ValueCodec.writeValue(out, register.value());
+        } else if (command instanceof Command.FailedWrite failed) {
+            out.writeByte(FORMAT_6);
+            out.writeByte(FAILED_WRITE);
+            ValueCodec.writeText(out, failed.key().text());
+            ValueCodec.writeText(out, failed.key().requestHash());
+            ValueCodec.writeBytes(out, ResultCodec.encode(failed.results()));
         } else if (command instanceof Command.Part part) {
             out.writeByte(FORMAT_2);
             out.writeByte(PART);
@@ -250,6 +260,10 @@ public final class CommandCodec {
     private static Command read(DataInputStream in, byte kind, Supplier<InputStream> source) throws IOException {
         return switch (kind) {
             case WRITE -> readWrite(in);
+            case FAILED_WRITE ->
+                new Command.FailedWrite(
+                        new IdempotencyKey(ValueCodec.readText(in), ValueCodec.readText(in)),
+                        ResultCodec.decode(ValueCodec.readBytes(in)));
             case TRANSACTION -> {
                 Head head = readHead(in);
                 yield new Command.Transaction(

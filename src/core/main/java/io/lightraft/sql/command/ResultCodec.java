@@ -25,14 +25,18 @@ public final class ResultCodec {
 
     /** Encodes results. Returns null if they take more than {@code maxBytes}. */
     public static byte @Nullable [] encode(List<StatementResult> results, int maxBytes) {
-        byte[] bytes = ValueCodec.bytes(out -> {
+        byte[] bytes = encode(results);
+        return bytes.length > maxBytes ? null : bytes;
+    }
+
+    public static byte[] encode(List<StatementResult> results) {
+        return ValueCodec.bytes(out -> {
             out.writeByte(FORMAT_VERSION);
             ValueCodec.writeVarint(out, results.size());
             for (StatementResult result : results) {
                 write(out, result);
             }
         });
-        return bytes.length > maxBytes ? null : bytes;
     }
 
     /**

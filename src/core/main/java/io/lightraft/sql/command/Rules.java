@@ -149,4 +149,12 @@ public record Rules(int version) {
     public boolean limitSystemRowids() {
         return areAtLeast(5);
     }
+
+    /**
+     * Whether a write that ran on the leader first fails like any other: a statement that rolls back the SQLite
+     * transaction fails alone, and {@link Command.FailedWrite} stores a failure under its idempotency key.
+     */
+    public boolean treatHeavyFailuresAlike() {
+        return areAtLeast(6);
+    }
 }

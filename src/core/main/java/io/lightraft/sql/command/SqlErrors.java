@@ -38,6 +38,10 @@ public final class SqlErrors {
     static final int IOERR_SHMSIZE = 4874;
     public static final int TOO_BIG = 18;
     public static final int CONSTRAINT = 19;
+
+    /** A foreign key is violated. A deferred one reports that at COMMIT. */
+    public static final int FOREIGN_KEY = 787;
+
     static final int NOT_A_DATABASE = 26;
     public static final int MISMATCH = 20;
     public static final int RANGE = 25;
@@ -90,6 +94,11 @@ public final class SqlErrors {
     /** Returns SQLite's extended result code, or -1 for an error that comes from the driver. */
     public static int code(SQLException e) {
         return e instanceof SQLiteException sqlite ? sqlite.getResultCode().code : -1;
+    }
+
+    /** Whether an extended result code is that of a violated constraint, or of RAISE in a trigger. */
+    public static boolean isConstraint(int code) {
+        return code > 0 && (code & 0xFF) == CONSTRAINT;
     }
 
     public static boolean isPrimary(SQLException e, int primaryCode) {

@@ -6,6 +6,7 @@ import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
@@ -33,6 +34,7 @@ class EveryCommandTests {
 
     private static final UUID LONG_COMMAND = new UUID(1, 2);
 
+    private static final StatementResult FAILURE = new StatementResult.Failed(19, "refused");
     private static final byte[] INSERT =
             CommandCodec.encode(new Command.Write(List.of(Statement.of("INSERT INTO t VALUES(7)")), Mode.EACH));
 
@@ -57,6 +59,7 @@ class EveryCommandTests {
                         new Command.HashContent(),
                         new StatementResult.Rows(List.of(new Column("index", null)), List.of(List.of(8L)), 0, 1)),
                 new AppliedCommand(importRow(), new StatementResult.Changed(1, 2)),
+                new AppliedCommand(new Command.FailedWrite(new IdempotencyKey("k", "h"), List.of(FAILURE)), FAILURE),
                 new AppliedCommand(load(), StatementResult.NOTHING));
     }
 

@@ -165,6 +165,17 @@ class StateFormatTests {
                 .isEqualTo(raise);
     }
 
+    @Test
+    void format6IsWhatItWas() {
+        Command failed =
+                new Command.FailedWrite(new IdempotencyKey("k", "h"), List.of(new StatementResult.Failed(19, "no")));
+        Golden sixth = Golden.of("state-6.txt");
+
+        sixth.assertEqual(Map.of("failed-write", Golden.hex(CommandCodec.encode(failed))));
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(sixth.bytes("failed-write"))))
+                .isEqualTo(failed);
+    }
+
     private static Map<String, String> tables(SqliteStateMachine machine) throws SQLException {
         Map<String, String> tables = new TreeMap<>();
         try (WriteConnection writer = new WriteConnection(machine.file(), machine.limits())) {
