@@ -8,6 +8,7 @@ import io.lightraft.sql.apply.SqliteHashes;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.LongCommand;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -109,6 +110,11 @@ public final class ClusterCommands {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the rules that are in force on all nodes. */
+    Rules rules() {
+        return new Rules(rulesVersion.getAsInt());
     }
 
     /** @throws ReplicaException.Stopped when this node is in quarantine */

@@ -71,7 +71,7 @@ public final class Database implements SqlEngine {
         transactions = new SessionTransactions(
                 client, drops, new ReadOnlyTransactions(replicator, readers, Duration.ofMillis(limits.idleMillis())));
         commands = new ClusterCommands(replicator, readers, rulesVersion, work);
-        Writes writes = new Writes(commands, replicator, readers, transactions, drops, checks);
+        Writes writes = new Writes(commands, new HeavyWrites(client, commands), readers, drops, checks);
         reads = new Reads(replicator, readers, commands, work);
         feed = new FeedReads(
                 replicator, readers, commands, new Claims(replicator::leadership, claims, System::nanoTime));

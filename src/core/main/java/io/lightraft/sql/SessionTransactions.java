@@ -4,7 +4,6 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
-import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.plan.ParsedStatement;
@@ -12,15 +11,11 @@ import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.text.TransactionControl.Kind;
-import io.lightraft.sql.transaction.ClientTransaction;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Runs a session's BEGIN, COMMIT and similar statements, and the statements between them. Thread-safe. */
 record SessionTransactions(TransactionClient client, TableDrops drops, ReadOnlyTransactions readOnly) {
@@ -180,22 +175,22 @@ record SessionTransactions(TransactionClient client, TableDrops drops, ReadOnlyT
     }
 
     private static void answer(TransactionReply reply, AnswerCounter answers) throws IOException {
-        Failed refusal = refusal(reply);
-        if (refusal != null) {
-            answers.failed(refusal.code(), refusal.message());
-        } else {
+        if (reply.status() == Status.COMMITTED) {
             answers.nothing();
+        } else {
+            Failed refusal = refusal(reply);
+            answers.failed(refusal.code(), refusal.message());
         }
     }
 
     /**
-     * Returns why a COMMIT was refused, or null if it succeeded.
+     * Returns why a COMMIT did not succeed.
      *
      * @throws ReplicaException.OutcomeUnknown if the outcome can't be known
      */
-    static @Nullable Failed refusal(TransactionReply reply) {
+    static Failed refusal(TransactionReply reply) {
         return switch (reply.status()) {
-            case COMMITTED -> null;
+            case COMMITTED -> throw new IllegalArgumentException("the transaction was committed");
             case ENDED -> {
                 Failed failed = (Failed) reply.results().get(0);
                 boolean stale = failed.code() == SqlErrors.BUSY_SNAPSHOT;
@@ -208,57 +203,6 @@ record SessionTransactions(TransactionClient client, TableDrops drops, ReadOnlyT
             case OPEN, GONE, NOT_DONE, NOT_LEADER, NOT_KNOWN ->
                 new Failed(SqlErrors.NOT_DONE, ROLLED_BACK + reply.message() + AGAIN);
         };
-    }
-
-    /**
-     * Runs statements as one transaction on the leader, as if they were typed between BEGIN and COMMIT. If that
-     * transaction is lost, the caller gets {@link ReplicaException.Busy}: nothing was done.
-     */
-    List<StatementResult> runWhole(RequestContext call, Step step) {
-        Session session = call.session();
-        Mode mode = step.mode();
-        IdempotencyKey key = step.key();
-        List<Statement> statements = new ArrayList<>(List.of(TransactionClient.BEGIN_WHOLE));
-        TableDrops.OutgoingStatements outgoing = key == null
-                ? drops.toTransaction(session, step.statements())
-                : drops.toKeptTransaction(session, step.statements());
-        statements.addAll(outgoing.statements());
-        ClientTransaction transaction = client.open(session.values(), session::user);
-        session.setCanceller(transaction::close);
-        try {
-            TransactionReply reply = transaction.run(statements, mode != Mode.EACH, key, call.deadline(), call.work());
-            List<StatementResult> results = reply.results();
-            if (reply.status() == Status.COMMITTED) {
-                return outgoing.answersOfLog(results);
-            }
-            if (results.isEmpty() || reply.status() != Status.OPEN && reply.status() != Status.ENDED) {
-                throw new ReplicaException.Busy("nothing was done: " + reply.message() + ". Try again.");
-            }
-            if (results.get(0) instanceof Failed failed) {
-                if (failed.code() == SqlErrors.TIMED_OUT) {
-                    return Collections.nCopies(
-                            mode == Mode.ATOMIC ? 1 : step.statements().size(), failed);
-                }
-                throw new ReplicaException.Busy(failed.message());
-            }
-            results = outgoing.answers(results.subList(1, results.size()));
-            boolean allDone = results.stream().noneMatch(Failed.class::isInstance);
-            if (mode != Mode.ATOMIC && reply.status() == Status.ENDED) {
-                return Collections.nCopies(
-                        step.statements().size(), results.get(results.size() - 1)); // the failure undid all of them
-            }
-            if (reply.status() == Status.ENDED || mode == Mode.ATOMIC && !allDone) {
-                return results; // and everything is rolled back
-            }
-            Failed refusal = refusal(transaction.commit(key, call.deadline(), call.work()));
-            if (refusal != null && SqlErrors.isOfLightraft(refusal.code())) {
-                throw new ReplicaException.Busy(refusal.message());
-            }
-            return refusal == null ? results : Collections.nCopies(results.size(), refusal);
-        } finally {
-            session.setCanceller(null);
-            transaction.close();
-        }
     }
 
     /** Rolls back the session's transaction, if it has one, without sending an answer. */

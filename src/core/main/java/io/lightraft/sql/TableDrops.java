@@ -35,27 +35,17 @@ record TableDrops(Supplier<Settings> ofCluster) {
      * Statements on their way to the log or to a transaction, including any that were added before a DROP TABLE.
      *
      * @param added how many statements were added, which the client doesn't know about
-     * @param logged how many of the added statements, the last ones, get into the log
      * @param at the index of the first added statement
      */
-    record OutgoingStatements(List<Statement> statements, SessionValues values, int at, int added, int logged) {
+    record OutgoingStatements(List<Statement> statements, SessionValues values, int at, int added) {
 
         /**
          * Returns the results of the client's own statements, without those of the added ones. If the results end with
          * the failure of an added statement, it is reported for the client's next statement.
          */
         List<StatementResult> answers(List<StatementResult> results) {
-            return without(results, added);
-        }
-
-        /** Like {@link #answers}, but for the results that the log has. */
-        List<StatementResult> answersOfLog(List<StatementResult> results) {
-            return without(results, logged);
-        }
-
-        private List<StatementResult> without(List<StatementResult> results, int unknown) {
             int last = results.size() - 1;
-            int end = Math.min(results.size(), at + unknown);
+            int end = Math.min(results.size(), at + added);
             boolean failed = end > at && end > last && results.get(last) instanceof StatementResult.Failed;
             List<StatementResult> answers = new ArrayList<>(results);
             answers.subList(Math.min(at, end), failed ? last : end).clear();
@@ -75,22 +65,13 @@ record TableDrops(Supplier<Settings> ofCluster) {
             SessionValues values = session.values();
             Settings off = session.settings(Settings.NONE).with(Setting.FOREIGN_KEYS, false);
             return new OutgoingStatements(
-                    List.of(parsed.get(0).statement()),
-                    new SessionValues(values.rowid(), values.changes(), off),
-                    0,
-                    0,
-                    0);
+                    List.of(parsed.get(0).statement()), new SessionValues(values.rowid(), values.changes(), off), 0, 0);
         }
         return outgoing(session, parsed, ParsedStatement::forEntry, List.of(FOREIGN_KEYS_OFF));
     }
 
     OutgoingStatements toTransaction(Session session, List<ParsedStatement> parsed) {
         return outgoing(session, parsed, ParsedStatement::forSqlite, List.of(BEGIN, FOREIGN_KEYS_OFF));
-    }
-
-    /** Like {@link #toTransaction}, but for a transaction whose results are all kept in the log. */
-    OutgoingStatements toKeptTransaction(Session session, List<ParsedStatement> parsed) {
-        return outgoing(session, parsed, ParsedStatement::forEntry, List.of(BEGIN, FOREIGN_KEYS_OFF));
     }
 
     private OutgoingStatements outgoing(
@@ -114,6 +95,6 @@ record TableDrops(Supplier<Settings> ofCluster) {
             }
             statements.add(statement.apply(each, settings));
         }
-        return new OutgoingStatements(statements, session.values(), at, added, Math.min(added, 1));
+        return new OutgoingStatements(statements, session.values(), at, added);
     }
 }

@@ -1,35 +1,40 @@
 package io.lightraft.sql;
 
-import io.lightraft.node.api.Replicator;
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
-import io.lightraft.sql.command.IdempotencyKey;
-import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.StatementPlan;
 import io.lightraft.sql.plan.Step;
-import io.lightraft.sql.table.IdempotencyStore;
+import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.transaction.protocol.WriteOutcome;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Runs writes as one log entry. A write that is too heavy for that runs first as a transaction on the leader, where it
- * can be interrupted. So does a write that can't be one entry for another reason. Thread-safe.
+ * Runs writes outside of transactions: as one log entry, or through {@link HeavyWrites} if they can't be one. Both ways
+ * end in a {@link WriteOutcome}, from which the answers are made. Thread-safe.
  */
-record Writes(
-        ClusterCommands commands,
-        Replicator<List<StatementResult>> replicator,
-        ReaderPool readers,
-        SessionTransactions transactions,
-        TableDrops drops,
-        SchemaChecks checks) {
+final class Writes {
+
+    private final ClusterCommands commands;
+    private final HeavyWrites heavy;
+    private final ReaderPool readers;
+    private final TableDrops drops;
+    private final SchemaChecks checks;
+    private final RecentlyHeavy recentlyHeavy = new RecentlyHeavy();
+
+    Writes(ClusterCommands commands, HeavyWrites heavy, ReaderPool readers, TableDrops drops, SchemaChecks checks) {
+        this.commands = commands;
+        this.heavy = heavy;
+        this.readers = readers;
+        this.drops = drops;
+        this.checks = checks;
+    }
 
     /**
      * @throws KeyReusedException if the key was used before with other statements; nothing was done
@@ -38,85 +43,103 @@ record Writes(
         if (call.session().key != null && step.key() == null) {
             throw StatementPlan.notOneWrite(); // as in COMMIT; INSERT …, where the key is not for the INSERT
         }
-        List<StatementResult> results = results(call, step);
-        boolean again = undidAll(results)
-                && step.mode() != Mode.ATOMIC
-                && step.key() == null
-                && step.statements().stream().noneMatch(statement -> statement.kind() == Kind.TEMPORARY);
-        int begin = answers.next();
-        int next = 0;
-        boolean ended;
-        do {
-            if (again) { // One failure undid all, a deferred foreign key say. But each must stand alone.
-                write(call, step.part(next, next + 1), answers);
-            } else {
-                ParsedStatement statement = step.statements().get(next);
-                call.session().deliver(statement, results.get(next), answers);
-                if (!answers.lastFailed()) {
-                    call.session().set(statement, readers.limits().settings(), true);
-                }
-            }
-            next = answers.next() - begin;
-            // A failure of Lightraft's own would have ended the entry, too: what follows may rely on the missing write.
-            ended = answers.lastFailed() && (step.mode() == Mode.UNTIL_FAILURE || again && answers.hasOwnFailure());
-        } while (next < results.size() && !ended);
+        TableDrops.OutgoingStatements outgoing = drops.toLog(call.session(), step.statements());
+        Command.Write write = new Command.Write(outgoing.statements(), step.mode(), outgoing.values(), step.key());
+        WriteOutcome outcome = run(call, step, write);
+        if (outcome instanceof WriteOutcome.RolledBack && mayRunSeparately(step)) {
+            runSeparately(call, step, answers);
+        } else {
+            deliver(call.session(), step, outgoing.answers(results(outcome, write)), answers);
+        }
         call.session().transactionEnded();
     }
 
-    /** Returns one result per statement that ran. If one failure undid them all, each result is that same object. */
-    private List<StatementResult> results(RequestContext call, Step step) throws IOException {
-        List<StatementResult> results = entryOrTransaction(call, step);
-        int code = results.size() == 1 && results.get(0) instanceof Failed failed ? failed.code() : 0;
-        if (code == IdempotencyStore.REUSED) {
-            throw new KeyReusedException(((Failed) results.get(0)).message());
+    private WriteOutcome run(RequestContext call, Step step, Command.Write write) throws IOException {
+        if (needsLock(call.session(), step)) {
+            return heavy.run(call, write, false);
         }
-        return code == IdempotencyStore.NOT_KEPT
-                ? Collections.nCopies(step.statements().size(), results.get(0))
-                : results;
+        // Only an entry expires old keys, so a write with a key always tries one.
+        boolean repeatsOften = step.key() == null && step.statements().size() == 1;
+        String sql = step.statements().get(0).text().sql();
+        if (!(repeatsOften && recentlyHeavy.contains(sql))) {
+            WriteOutcome outcome = WriteOutcome.of(commands.propose(write, call.deadline()));
+            if (!(outcome instanceof WriteOutcome.TooHeavy)) {
+                return outcome;
+            }
+            if (repeatsOften) {
+                recentlyHeavy.add(sql);
+            }
+        }
+        // Inserts keep the lock, and with it SQLite's order of rowids.
+        boolean concurrent = step.key() == null && step.statements().stream().allMatch(Writes::updatesOrDeletes);
+        return heavy.run(call, write, concurrent);
     }
 
-    private List<StatementResult> entryOrTransaction(RequestContext call, Step step) throws IOException {
-        boolean fits = true;
-        boolean heavy = false;
+    /** Whether a statement can't be part of an entry, or takes so long to prepare that one node should try it first. */
+    private boolean needsLock(Session session, Step step) throws IOException {
         for (ParsedStatement statement : step.statements()) {
-            fits &= statement.fitsEntry() || statement.kind() == Kind.SETTING;
-            heavy |= step.key() == null && checks.isHeavy(call.session(), statement);
+            boolean fits = statement.fitsEntry() || statement.kind() == Kind.SETTING;
+            if (!fits || (step.key() == null && checks.isHeavy(session, statement))) {
+                return true;
+            }
         }
-        if (!fits || heavy) {
-            return transaction(call, step);
-        }
-        TableDrops.OutgoingStatements outgoing = drops.toLog(call.session(), step.statements());
-        List<StatementResult> results = commands.propose(
-                new Command.Write(outgoing.statements(), step.mode(), outgoing.values(), step.key()), call.deadline());
-        return results.size() == 1 && results.get(0) instanceof Failed failed && failed.code() == SqlErrors.TOO_HEAVY
-                ? transaction(call, step)
-                : outgoing.answers(results);
+        return false;
     }
 
-    /** Runs the statements on the leader first, unless a request with the same key came before. */
-    private List<StatementResult> transaction(RequestContext call, Step step) throws IOException {
-        IdempotencyKey key = step.key();
-        List<StatementResult> known = key == null ? null : known(call, step, key);
-        return known == null ? transactions.runWhole(call, step) : known;
+    private static boolean updatesOrDeletes(ParsedStatement statement) {
+        SqlHead head = statement.text().head();
+        return head.countsRows() && !head.inserts();
     }
 
-    /** The results of an earlier write with that key, null if there was none. */
-    private @Nullable List<StatementResult> known(RequestContext call, Step step, IdempotencyKey key)
+    /** Returns one result for each statement that ran. */
+    private static List<StatementResult> results(WriteOutcome outcome, Command.Write write) {
+        if (outcome instanceof WriteOutcome.Answered answered) {
+            return answered.results();
+        } else if (outcome instanceof WriteOutcome.RolledBack rolledBack) {
+            return Collections.nCopies(rolledBack.statements(), rolledBack.cause());
+        } else if (outcome instanceof WriteOutcome.NotKept notKept) {
+            return Collections.nCopies(write.statements().size(), notKept.summary());
+        } else if (outcome instanceof WriteOutcome.KeyReused reused) {
+            throw new KeyReusedException(reused.message());
+        } else if (outcome instanceof WriteOutcome.Conflict) {
+            throw new ReplicaException.Busy(
+                    "nothing was done: the database changed before the write was committed. Try again.");
+        }
+        throw new IllegalStateException("unexpected outcome of a write: " + outcome);
+    }
+
+    private void deliver(Session session, Step step, List<StatementResult> results, AnswerCounter answers)
             throws IOException {
-        Reads.await(replicator.readIndex(call.deadline().remaining()), call.deadline());
-        return readers.read(call, reader -> Optional.ofNullable(IdempotencyStore.find(reader.connection, key)))
-                .map(drops.toTransaction(call.session(), step.statements())::answersOfLog)
-                .orElse(null);
+        int begin = answers.next();
+        int next = 0;
+        do {
+            ParsedStatement statement = step.statements().get(next);
+            session.deliver(statement, results.get(next), answers);
+            if (!answers.lastFailed()) {
+                session.set(statement, readers.limits().settings(), true);
+            } else if (step.mode() == Mode.UNTIL_FAILURE) {
+                return;
+            }
+            next = answers.next() - begin;
+        } while (next < results.size());
     }
 
-    /**
-     * Whether one failure undid all statements: each result is the same object, not just an equal one. Timeouts don't
-     * count, as running the statements again would only take longer.
-     */
-    private static boolean undidAll(List<StatementResult> results) {
-        return results.size() > 1
-                && results.get(0) instanceof Failed failure
-                && failure.code() != SqlErrors.TIMED_OUT
-                && results.stream().allMatch(result -> result == failure);
+    /** Whether the statements were sent together only for speed, so that one's failure must not undo the others. */
+    private static boolean mayRunSeparately(Step step) {
+        return step.statements().size() > 1
+                && step.mode() != Mode.ATOMIC
+                && step.key() == null
+                && step.statements().stream().noneMatch(statement -> statement.kind() == Kind.TEMPORARY);
+    }
+
+    private void runSeparately(RequestContext call, Step step, AnswerCounter answers) throws IOException {
+        int begin = answers.next();
+        for (int next = 0; next < step.statements().size(); next = answers.next() - begin) {
+            write(call, step.part(next, next + 1), answers);
+            // One of Lightraft's own failures ends an entry too: what follows may rely on the missing write.
+            if (answers.lastFailed() && (step.mode() == Mode.UNTIL_FAILURE || answers.hasOwnFailure())) {
+                return;
+            }
+        }
     }
 }

@@ -84,7 +84,7 @@ class RepeatedRequestsTests {
         int before = node.readIndexes;
         CompletableFuture<List<String>> late =
                 CompletableFuture.supplyAsync(() -> request(new Session(), key, statements));
-        await().until(() -> node.readIndexes >= before + 2); // it has looked up its key, and waits to write
+        await().until(() -> node.readIndexes > before); // it has asked for the write lock
         return late;
     }
 

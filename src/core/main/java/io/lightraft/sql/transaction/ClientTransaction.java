@@ -17,9 +17,13 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Options;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -48,6 +52,14 @@ public final class ClientTransaction {
 
     private static final StatementResult STUCK = new StatementResult.Failed(
             SqlErrors.TIMED_OUT, "execute timeout: nothing was done, as the statement ran too long on the leader");
+
+    /** A request that has brought down a leader would bring down the next ones too, so it is sent to only this many. */
+    private static final int MAX_SILENT_LEADERS = 2;
+
+    private static final StatementResult LEADERS_LOST = new StatementResult.Failed(
+            SqlErrors.TIMED_OUT,
+            "nothing was done: two leaders in a row stopped answering while they had this statement."
+                    + " Check their logs before you send it again");
 
     private final TransactionEnvironment environment;
     private final SessionValues session;
@@ -98,24 +110,20 @@ public final class ClientTransaction {
      * @throws ReplicaException.NoLeader if no leader was found by the deadline
      */
     public TransactionReply run(List<Statement> statements, boolean stopAtFailure, Deadline deadline, Duration work) {
-        return run(statements, stopAtFailure, null, deadline, work);
+        Mode mode = stopAtFailure ? Mode.UNTIL_FAILURE : Mode.EACH;
+        return run(new Command.Write(statements, mode, session, null), Locking.AS_NEEDED, deadline, work);
     }
 
     /**
-     * Runs statements in order, optionally as a whole transaction with an idempotency key.
+     * Runs a heavy write as all that this transaction does. With an idempotency key, the log keeps all its results.
      *
-     * @param key the key that the transaction will be committed with; null for none. With a key, these must be all its
-     *     statements, starting with BEGIN, and the log keeps all their results, reads included
+     * @param shared whether to run it as a concurrent transaction, rather than with the write lock
      * @return the reply; COMMITTED with the earlier results if the key was used before
      */
-    public TransactionReply run(
-            List<Statement> statements,
-            boolean stopAtFailure,
-            @Nullable IdempotencyKey key,
-            Deadline deadline,
-            Duration work) {
-        Mode mode = stopAtFailure ? Mode.UNTIL_FAILURE : Mode.EACH;
-        return run(new Command.Write(statements, mode, session, key), Locking.AS_NEEDED, deadline, work);
+    public TransactionReply runHeavy(Command.Write write, boolean shared, Deadline deadline, Duration work) {
+        concurrent = shared;
+        Locking locking = shared ? Locking.AS_NEEDED : Locking.WAIT;
+        return run(write, locking, Purpose.HEAVY_WRITE, deadline, work);
     }
 
     /**
@@ -276,51 +284,82 @@ public final class ClientTransaction {
         }
     }
 
-    /** Sends statements to the leader. Before the first answer any leader will do, afterwards only the same one. */
     private TransactionReply run(Command.Write command, Locking locking, Deadline end, Duration work) {
-        TransactionRequest.Options options =
-                new TransactionRequest.Options(concurrent, locking, sequence == 0 ? client.get() : "");
+        return run(command, locking, Purpose.INTERACTIVE, end, work);
+    }
+
+    private TransactionReply run(Command.Write command, Locking locking, Purpose purpose, Deadline end, Duration work) {
+        NodeId where = host;
+        if (sequence == 0 || where == null) {
+            return runFirst(command, new Options(concurrent, locking, client.get(), purpose), end, work);
+        }
+        Options options = new Options(concurrent, locking, "", purpose);
         while (true) {
-            NodeId leader = sequence == 0 ? environment.leader() : host;
-            if (leader != null) {
-                host = leader;
-                long sentNanos = environment.time().nanoTime();
-                try {
-                    Duration timeout = Duration.ofNanos(remaining(end));
-                    TransactionReply reply = environment.ask(
-                            leader,
-                            new TransactionRequest(name, sequence + 1, Kind.RUN, command, timeout, work, options),
-                            timeout.plus(work).plusMillis(Deadline.GRACE_MILLIS),
-                            () -> null);
-                    if (reply.status() != Status.NOT_LEADER) {
-                        sequence++;
-                        term = Math.max(term, reply.term());
-                        return reply;
-                    }
-                } catch (IOException e) {
-                    if (sequence == 0
-                            && isStuckAt(leader, sentNanos, remaining(end) == 0 ? work : BlockerWatch.MAX_TIME)) {
-                        sequence++; // it is not sent to the next leader, which would get stuck too
-                        return new TransactionReply(Status.ENDED, "", List.of(STUCK), 0);
-                    } else if (sequence == 0) {
-                        close(); // it may have begun there, and would hold others up
-                    }
-                    boolean changed = !leader.equals(environment.leader());
-                    if (sequence > 0 && (changed || remaining(end) == 0)) {
-                        return TransactionReply.of(Status.GONE, changed ? "the leader changed" : NO_ANSWER);
-                    }
+            try {
+                return send(where, command, options, end, work);
+            } catch (IOException e) {
+                if (!where.equals(environment.leader())) {
+                    return TransactionReply.of(Status.GONE, "the leader changed");
                 }
-            }
-            if (sequence == 0) {
-                name = UUID.randomUUID(); // the request that was sent may still begin there under the old name
-                host = null;
                 if (remaining(end) == 0) {
-                    throw new ReplicaException.NoLeader(
-                            "no leader was found before the deadline. Nothing was done; retry, or use"
-                                    + " another node.");
+                    return TransactionReply.of(Status.GONE, NO_ANSWER);
                 }
             }
             environment.time().pause(RETRY_NANOS);
         }
+    }
+
+    /** Sends the first request, which any leader can run. */
+    private TransactionReply runFirst(Command.Write command, Options options, Deadline end, Duration work) {
+        Set<NodeId> silent = new HashSet<>();
+        while (true) {
+            NodeId leader = environment.leader();
+            if (leader != null && !silent.contains(leader) && silent.size() >= MAX_SILENT_LEADERS) {
+                return giveUp(LEADERS_LOST);
+            }
+            if (leader != null) {
+                host = leader;
+                long sentNanos = environment.time().nanoTime();
+                try {
+                    TransactionReply reply = send(leader, command, options, end, work);
+                    if (reply.status() != Status.NOT_LEADER) {
+                        return reply;
+                    }
+                } catch (IOException e) {
+                    if (isStuckAt(leader, sentNanos, remaining(end) == 0 ? work : BlockerWatch.MAX_TIME)) {
+                        return giveUp(STUCK); // the next leader would get stuck too
+                    }
+                    close(); // it may have begun there, and would hold others up
+                    silent.add(leader);
+                }
+            }
+            name = UUID.randomUUID(); // the request that was sent may still begin there under the old name
+            host = null;
+            if (remaining(end) == 0) {
+                throw new ReplicaException.NoLeader(
+                        "no leader was found before the deadline. Nothing was done; retry, or use another node.");
+            }
+            environment.time().pause(RETRY_NANOS);
+        }
+    }
+
+    private TransactionReply giveUp(StatementResult failure) {
+        sequence++;
+        return new TransactionReply(Status.ENDED, "", List.of(failure), 0);
+    }
+
+    private TransactionReply send(NodeId leader, Command.Write command, Options options, Deadline end, Duration work)
+            throws IOException {
+        Duration timeout = Duration.ofNanos(remaining(end));
+        TransactionReply reply = environment.ask(
+                leader,
+                new TransactionRequest(name, sequence + 1, Kind.RUN, command, timeout, work, options),
+                timeout.plus(work).plusMillis(Deadline.GRACE_MILLIS),
+                () -> null);
+        if (reply.status() != Status.NOT_LEADER) {
+            sequence++;
+            term = Math.max(term, reply.term());
+        }
+        return reply;
     }
 }

@@ -107,7 +107,7 @@ final class GroupCheck {
                 && shared.isUnchanged()
                 && bytes < Command.PART_BYTES
                 && !limit.getAsBoolean()
-                && shared.settings(next.live().session).equals(shared.settings(passed.get(0).transcript.session));
+                && shared.settings(next.live().session()).equals(shared.settings(passed.get(0).transcript.session));
     }
 
     /** Returns false if the connection can't be used for the other members, as they may have been rolled back. */

@@ -1,17 +1,16 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.node.api.Replicator;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /**
  * What all transactions on a leader share.
  *
  * @param appenders append long transactions, which may take longer than the session waits for an answer
- * @param appliedIndex the index of the last entry that is applied here
  * @param isLocked whether a transaction holds the write lock
  */
 record LeaderServices(
@@ -22,5 +21,5 @@ record LeaderServices(
         TransactionStats stats,
         TransactionTime time,
         Executor appenders,
-        LongSupplier appliedIndex,
+        SqliteStateMachine machine,
         BooleanSupplier isLocked) {}

@@ -42,8 +42,6 @@ final class LiveTransaction {
 
     private static final int URGE_MILLIS = 5;
 
-    final SessionValues session;
-
     private final TransactionConnections connections;
     private final WriteGate gate;
     private final TransactionRowids rowids;
@@ -75,8 +73,13 @@ final class LiveTransaction {
         this.gate = gate;
         this.maxLoggedBytes = maxLoggedBytes;
         this.onEnd = onEnd;
-        session = transcript.session;
         rowids = transcript.rowids;
+    }
+
+    /** Returns the values of its session. */
+    SessionValues session() {
+        Transcript known = transcript;
+        return known == null ? SessionValues.NONE : known.session;
     }
 
     /** Returns the write lock, or null if the transaction doesn't have it. */

@@ -20,6 +20,7 @@ import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -138,16 +139,20 @@ final class RequestRunner {
             }
         }
         IdempotencyKey key = request.command().key();
+        if (key != null) {
+            takeLock(Locking.WAIT, deadline); // then nobody else can store the key any more
+            List<StatementResult> known = live.known(key);
+            if (known != null) {
+                live.close("a request with the same idempotency key was already applied");
+                return reply(Status.COMMITTED, "", known);
+            }
+        }
+        boolean isHeavyWrite = request.options().purpose() == Purpose.HEAVY_WRITE;
+        if (isHeavyWrite && live.lock() != null && request.command().mode() != Command.Mode.ATOMIC) {
+            live.transcript().surviveRollbacks();
+        }
         while (statements.hasNext()) {
             runNext(statements, key != null, deadline);
-            // With the write lock held, nobody else can store the key any more.
-            if (key != null && statements.results.size() == 1 && live.lock() != null) {
-                List<StatementResult> known = live.known(key);
-                if (known != null) {
-                    live.close("a request with the same idempotency key was already applied");
-                    return reply(Status.COMMITTED, "", known);
-                }
-            }
         }
         return reply(Status.OPEN, "", statements.results);
     }
@@ -237,6 +242,7 @@ final class RequestRunner {
             if (!leadership.isLeader()) {
                 throw new TransactionEndedException("the leader changed");
             }
+            live.transcript().inheritRowid(leader.machine().lastInsertRowid());
             live.park(leadership.term());
         }
         waiting = true;

@@ -183,12 +183,12 @@ final class ServedTransaction {
         CompletableFuture<TransactionReply> answer = outcome.handle((results, failure) -> {
             live.close("it was committed"); // before the reply, so that the next transaction finds no reserved rowids
             committing = false;
-            if (results != null && results.size() == 1 && Replay.CONFLICT.equals(results.get(0))) {
+            if (results != null && results.contains(Replay.CONFLICT)) {
                 leader.stats().conflict(Conflict.WHEN_APPLIED);
             }
             return failure == null
                     ? TransactionReply.ofCommit(key, results)
-                            .appliedAt(leader.appliedIndex().getAsLong())
+                            .appliedAt(leader.machine().appliedIndex())
                     : afterFailure(failure);
         });
         if (live.isParked()) {

@@ -10,7 +10,6 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
-import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.transaction.protocol.TransactionCodec;
@@ -18,6 +17,7 @@ import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -38,9 +38,6 @@ import org.jspecify.annotations.Nullable;
  * will come. Thread-safe.
  */
 public final class TransactionClient implements TransactionEnvironment {
-
-    /** The first statement of a write that runs as one transaction. */
-    public static final Statement BEGIN_WHOLE = Statement.of("BEGIN IMMEDIATE /* whole */");
 
     private static final long POLL_MILLIS = 100;
     /**
@@ -119,7 +116,8 @@ public final class TransactionClient implements TransactionEnvironment {
     public TransactionReply ask(
             NodeId host, TransactionRequest request, Duration timeout, Supplier<@Nullable TransactionReply> otherwise)
             throws IOException {
-        if (host.equals(nodeId) && !isWhole(request)) {
+        // A heavy write gets its own thread, so that its caller can give up if it hangs.
+        if (host.equals(nodeId) && request.options().purpose() == Purpose.INTERACTIVE) {
             return here.handle(nodeId, request);
         }
         Deadline deadline = Deadline.in(timeout);
@@ -147,12 +145,6 @@ public final class TransactionClient implements TransactionEnvironment {
                 throw new ReplicaException.Stopped("this node is shutting down.");
             }
         }
-    }
-
-    /** Whether a request is a heavy write. It gets its own thread, so that its caller can give up if it hangs. */
-    private static boolean isWhole(TransactionRequest request) {
-        List<Statement> statements = request.command().statements();
-        return !statements.isEmpty() && statements.get(0).equals(BEGIN_WHOLE);
     }
 
     @Override

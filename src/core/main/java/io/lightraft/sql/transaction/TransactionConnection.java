@@ -164,6 +164,24 @@ final class TransactionConnection {
         return executor.step(recorded);
     }
 
+    /** See {@link CommandExecutor#failsAlone}. */
+    boolean failsAlone(CommandExecutor.TransactionLost loss) {
+        return executor.failsAlone(loss);
+    }
+
+    /** Begins again after a statement has rolled back the SQLite transaction. */
+    void restart(SessionValues session) throws SQLException {
+        writer.rollback();
+        begin(session, true);
+        start(session);
+    }
+
+    /** See {@link CommandExecutor#repeat}. */
+    void repeat(RecordedStatement recorded, StatementResult.@Nullable Failed known)
+            throws SQLException, CommandExecutor.TransactionLost {
+        executor.repeat(recorded, known);
+    }
+
     /** Runs a read, which sees the transaction's snapshot and its own writes. */
     StatementResult read(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
         QueryCost cost = costs.of(recorded.statement().sql());

@@ -35,7 +35,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,6 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TransactionServer.class);
 
     private static final String ENDED_BY_OPERATOR = "an operator ended it";
-    private static final int MAX_OPEN = 256;
     private static final long POLL_MILLIS = 50;
     private static final Duration END_TIMEOUT = Duration.ofSeconds(2);
 
@@ -78,7 +76,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         }
     });
 
-    private final AtomicInteger openCount = new AtomicInteger();
+    private final TransactionSlots slots = new TransactionSlots();
     private final RowidReservations reservations = new RowidReservations();
     private final TransactionStats stats = new TransactionStats();
     private final TransactionConnections connections;
@@ -135,12 +133,12 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         services = new LeaderServices(
                 replicator,
                 writer,
-                new GroupCommit(replicator, writer, checks, stats, new Pacing(openCount::get, clock)),
-                new ReadPoints(replicator, new Pacing(openCount::get, clock)),
+                new GroupCommit(replicator, writer, checks, stats, new Pacing(slots::taken, clock)),
+                new ReadPoints(replicator, new Pacing(slots::taken, clock)),
                 stats,
                 time,
                 appenders,
-                machine::appliedIndex,
+                machine,
                 () -> open.values().stream().anyMatch(ServedTransaction::holdsLock));
     }
 
@@ -179,11 +177,19 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         if (served == null && !replicator.leadership().isLeader()) {
             return TransactionReply.of(Status.NOT_LEADER, "");
         }
+        if (served != null) {
+            return answer(served, request);
+        }
+        Deadline deadline = Deadline.in(request.timeout());
         try {
-            served = served != null ? served : open(origin, request);
+            served = open(origin, request, slots.take(request.options().purpose(), request.timeout()));
         } catch (ReplicaException.Busy e) {
             return TransactionReply.of(Status.GONE, String.valueOf(e.getMessage()));
         }
+        return answer(served, request.within(deadline.remaining()));
+    }
+
+    private TransactionReply answer(ServedTransaction served, TransactionRequest request) {
         TransactionReply reply = queries.answer(served, request);
         if (request.kind() == TransactionRequest.Kind.COMMIT && served.isSettled()) {
             answered.put(request.transaction(), served);
@@ -199,7 +205,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     /** How many transactions are open here; none unless this node leads. May be called by any thread. */
     public long openTransactions() {
-        return openCount.get();
+        return slots.taken();
     }
 
     /** Returns how many statements outlive their transactions, because SQLite can't interrupt them. */
@@ -277,28 +283,25 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         return machine.appliedIndex();
     }
 
-    private synchronized ServedTransaction open(NodeId origin, TransactionRequest request) {
+    private synchronized ServedTransaction open(NodeId origin, TransactionRequest request, Runnable freeSlot) {
         ServedTransaction known = find(request.transaction());
         if (known != null) {
+            freeSlot.run();
             return known;
         }
-        String closedFor = connections.closedFor();
-        if (closedFor != null) {
-            throw new ReplicaException.Busy(closedFor);
+        String refusal = machine.rules().inForce().getAsInt() < CommandCodec.TRANSACTION_FORMAT
+                ? "a node of the cluster runs an older release; upgrade all nodes"
+                : connections.closedFor();
+        if (refusal != null) {
+            freeSlot.run();
+            throw new ReplicaException.Busy(refusal);
         }
-        if (machine.rules().inForce().getAsInt() < CommandCodec.TRANSACTION_FORMAT) {
-            throw new ReplicaException.Busy("a node of the cluster runs an older release; upgrade all nodes");
-        }
-        if (openCount.get() >= MAX_OPEN) {
-            throw new ReplicaException.Busy("the cluster has reached its limit of " + MAX_OPEN + " open transactions");
-        }
-        openCount.incrementAndGet();
         LiveTransaction live = new LiveTransaction(
                 new Transcript(request.command().session(), new TransactionRowids(reservations)),
                 connections,
                 machine.writeGate(),
                 limits.recordedBytes(),
-                openCount::decrementAndGet);
+                freeSlot);
         ServedTransaction served =
                 new ServedTransaction(origin, request.options().client(), live, services);
         open.put(request.transaction(), served);

@@ -75,7 +75,7 @@ final class Transcript {
             byte[] answer,
             @Nullable Long rowid) {}
 
-    final SessionValues session;
+    SessionValues session;
     final TransactionRowids rowids;
 
     private final SplittableRandom seeds = new SplittableRandom();
@@ -86,6 +86,7 @@ final class Transcript {
 
     private final Set<String> texts = new HashSet<>();
     private @Nullable MessageDigest sha256;
+    private @Nullable RollbackRecovery recovery;
     private long loggedBytes;
     /** A hash of the results of the logged statements, which every node compares. */
     private long digest;
@@ -101,6 +102,18 @@ final class Transcript {
     Transcript(SessionValues session, TransactionRowids rowids) {
         this.session = session;
         this.rowids = rowids;
+    }
+
+    /** Fixes the rowid that a session without one inherits. Otherwise every insert by others would be a conflict. */
+    void inheritRowid(long previous) {
+        if (session.rowid() == null) {
+            session = new SessionValues(previous, 0, session.settings());
+        }
+    }
+
+    /** Makes a statement that rolls back the SQLite transaction fail alone, as it does in a log entry. */
+    void surviveRollbacks() {
+        recovery = new RollbackRecovery(session);
     }
 
     /** Runs a read, which sees the connection's snapshot and the transaction's own writes. */
@@ -161,7 +174,7 @@ final class Transcript {
     private StatementResult write(TransactionConnection connection, RecordedStatement recorded, String sql)
             throws SQLException, TransactionLost {
         long start = WorkLimit.cpuNanos();
-        StatementResult result = connection.write(recorded);
+        StatementResult result = recovery == null ? connection.write(recorded) : recovery.write(connection, recorded);
         workNanos += WorkLimit.cpuNanos() - start;
         byte[] encoded = CommandCodec.encode(recorded);
         digest = RunningHash.fold(digest, logged.size(), List.of(result));

@@ -19,10 +19,15 @@ final class Client {
     final String key = UUID.randomUUID().toString();
 
     private final Database database;
-    private final Session session = new Session();
+    private final Session session;
     private Duration timeout = Duration.ofSeconds(20);
 
     Client(Database database) {
+        this(database, new Session());
+    }
+
+    Client(Database database, Session session) {
+        this.session = session;
         this.database = database;
     }
 

@@ -51,7 +51,7 @@ final class PlainSession implements AutoCloseable {
         return (Long) rows.rows().get(0).get(0);
     }
 
-    private void setLastRowid(long rowid) {
+    void setLastRowid(long rowid) {
         List.of("INSERT INTO last_rowid VALUES(" + rowid + ")", "DELETE FROM last_rowid", "DELETE FROM last_rowid")
                 .forEach(this::execute);
     }

@@ -62,6 +62,11 @@ enum PlantedTransactionBug {
             "&& !transcript.isExpensive()",
             "",
             "transaction.ResumeTests#whatIsExpensiveToRepeatTakesTheWriteLock"),
+    A_KEYED_WRITE_IS_ANSWERED_FROM_ITS_TRIAL(
+            "HeavyWrites.java",
+            "withUnlogged(logged, trial) : applied;",
+            "withUnlogged(logged, trial) : new WriteOutcome.Answered(trial);",
+            "transaction.EveryWayTests#everyWayGivesTheAnswersAndRowsOfPlainSqlite"),
     A_FAILED_MEMBER_MOVES_THE_BASE(
             "apply/EntryRunner.java",
             "? after.ran()",

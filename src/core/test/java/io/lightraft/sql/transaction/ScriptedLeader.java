@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The real SQL side of a leader on a {@link ScriptedLog}. One thread can play all its clients, and decides which COMMITs
@@ -38,7 +39,11 @@ final class ScriptedLeader implements AutoCloseable {
 
     private final ReaderPool readers;
     private final TransactionServer server;
-    private final Database database;
+    final Database database;
+
+    /** Sends its transactions to the leader in their encoded form, as another node does. */
+    final Database follower;
+
     private final ExecutorService committers = Executors.newCachedThreadPool();
     private final Semaphore changes = new Semaphore(0);
     private final AtomicInteger waitingCommits = new AtomicInteger();
@@ -54,11 +59,21 @@ final class ScriptedLeader implements AutoCloseable {
                 .join();
         readers = new ReaderPool(machine, 2);
         server = new TransactionServer(log, machine, TransactionLimits.DEFAULT, 0, new WatchedTime());
-        database = new Database(
+        database = engine(NodeId.of(0));
+        follower = engine(NodeId.of(1));
+    }
+
+    private Database engine(NodeId node) {
+        return new Database(
                 log,
                 readers,
                 new TransactionClient(
-                        NodeId.of(0), log, server, (peer, request, timeout) -> new byte[0], Runnable::run, readers),
+                        node,
+                        log,
+                        server,
+                        (peer, request, timeout) -> server.handle(node, request),
+                        Runnable::run,
+                        readers),
                 (peer, json, timeout) -> new byte[0],
                 machine.rules().inForce(),
                 TransactionLimits.DEFAULT,
@@ -120,8 +135,13 @@ final class ScriptedLeader implements AutoCloseable {
 
     /** Sends a COMMIT, and returns once it waits for others or is answered. */
     CompletableFuture<String> enqueueCommit(Client client) {
+        return enqueue(client::commit);
+    }
+
+    /** Like {@link #enqueueCommit}, for any request that commits. */
+    CompletableFuture<String> enqueue(Supplier<String> request) {
         int before = waitingCommits.get();
-        CompletableFuture<String> answer = CompletableFuture.supplyAsync(client::commit, committers);
+        CompletableFuture<String> answer = CompletableFuture.supplyAsync(request, committers);
         answer.whenComplete((result, failure) -> changes.release());
         awaitUntil(() -> answer.isDone() || waitingCommits.get() > before);
         return answer;

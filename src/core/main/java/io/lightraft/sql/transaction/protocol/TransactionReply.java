@@ -3,7 +3,6 @@ package io.lightraft.sql.transaction.protocol;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.table.IdempotencyStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param index after a COMMIT, an index up to which the log contains it; 0 if that is not known
  */
 public record TransactionReply(Status status, String message, List<StatementResult> results, long term, long index) {
-
-    /** SQLite's code for a foreign key violation, which deferred keys report at COMMIT. */
-    private static final int FOREIGN_KEY = 787;
 
     public enum Status {
         /** The transaction goes on. */
@@ -61,18 +57,34 @@ public record TransactionReply(Status status, String message, List<StatementResu
         if (results == null) {
             return of(Status.GONE, "an operator skipped its log entry");
         }
-        if (results.isEmpty() && key.isOfTransaction()) { // a real COMMIT has its last statement's result
+        return key.isOfTransaction() ? ofInteractive(results) : ofKeyedWrite(results);
+    }
+
+    /** Such an entry has one result: the session's counts if it was committed, and otherwise the failure. */
+    private static TransactionReply ofInteractive(List<StatementResult> results) {
+        if (results.isEmpty()) {
             return of(Status.GONE, "a retry checked its outcome before the COMMIT arrived");
         }
-        if (results.size() != 1 || !(results.get(0) instanceof StatementResult.Failed failed)) {
+        if (!(results.get(0) instanceof StatementResult.Failed failed)) {
             return new TransactionReply(Status.COMMITTED, "", results, 0);
         }
-        int code = failed.code();
-        if (code == IdempotencyStore.REUSED || SqlErrors.isOfLightraft(code)) {
+        boolean refusedBySqlite = failed.code() > 0;
+        return refusedBySqlite ? new TransactionReply(Status.ENDED, "", results, 0) : of(Status.GONE, failed.message());
+    }
+
+    /** Such an entry has the results of all statements, and a failed one doesn't undo the others. */
+    private static TransactionReply ofKeyedWrite(List<StatementResult> results) {
+        WriteOutcome outcome = WriteOutcome.of(results);
+        if (outcome instanceof WriteOutcome.KeyReused reused) {
+            return of(Status.GONE, reused.message());
+        }
+        if (outcome instanceof WriteOutcome.Answered
+                && !results.isEmpty()
+                && results.get(0) instanceof StatementResult.Failed failed
+                && SqlErrors.isOfLightraft(failed.code())) {
             return of(Status.GONE, failed.message()); // nothing of it was run
         }
-        // With a client's own key these are the statements' results, and a failed one doesn't end the transaction.
-        boolean refused = code == SqlErrors.BUSY_SNAPSHOT || code == FOREIGN_KEY || key.isOfTransaction() && code > 0;
-        return new TransactionReply(refused ? Status.ENDED : Status.COMMITTED, "", results, 0);
+        boolean committed = outcome instanceof WriteOutcome.Answered || outcome instanceof WriteOutcome.NotKept;
+        return new TransactionReply(committed ? Status.COMMITTED : Status.ENDED, "", results, 0);
     }
 }

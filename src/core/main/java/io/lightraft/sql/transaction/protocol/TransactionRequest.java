@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.protocol;
 
 import io.lightraft.sql.command.Command;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -40,13 +41,25 @@ public record TransactionRequest(
         RELEASE
     }
 
+    /** Why a transaction exists. */
+    public enum Purpose {
+        /** A client has sent BEGIN. */
+        INTERACTIVE,
+        /** It runs one write that can't be a log entry. Its first request has all statements. */
+        HEAVY_WRITE
+    }
+
     /**
-     * What a leader of an older release ignores. It runs the transaction as a deferred one then.
+     * What a leader of an older release ignores, in part or entirely.
      *
      * @param client who uses the session, for operators; empty after the first request
      */
-    public record Options(boolean concurrent, Locking locking, String client) {
-        static final Options NONE = new Options(false, Locking.AS_NEEDED, "");
+    public record Options(boolean concurrent, Locking locking, String client, Purpose purpose) {
+        static final Options NONE = new Options(false, Locking.AS_NEEDED, "", Purpose.INTERACTIVE);
+
+        public Options {
+            purpose = Objects.requireNonNullElse(purpose, Purpose.INTERACTIVE); // an older release sends none
+        }
     }
 
     public TransactionRequest(
@@ -56,7 +69,7 @@ public record TransactionRequest(
 
     /** A request that only takes the write lock. */
     public TransactionRequest forLock() {
-        Options locking = new Options(false, Locking.WAIT, "");
+        Options locking = new Options(false, Locking.WAIT, "", Purpose.INTERACTIVE);
         return new TransactionRequest(transaction, sequence, Kind.RUN, Command.Write.EMPTY, timeout, work, locking);
     }
 

@@ -1,0 +1,127 @@
+package io.lightraft.sql;
+
+import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Command.Mode;
+import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.transaction.ClientTransaction;
+import io.lightraft.sql.transaction.TransactionClient;
+import io.lightraft.sql.transaction.protocol.TransactionReply;
+import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
+import io.lightraft.sql.transaction.protocol.WriteOutcome;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a write that can't be one log entry: first as a transaction on the leader, where it can be interrupted, and then
+ * on all nodes. Its outcome is the one that the entry would have had. Thread-safe.
+ */
+final class HeavyWrites {
+
+    private final TransactionClient client;
+    private final ClusterCommands commands;
+
+    HeavyWrites(TransactionClient client, ClusterCommands commands) {
+        this.client = client;
+        this.commands = commands;
+    }
+
+    /**
+     * @param concurrent whether to try it without the write lock first, so that it can share a group commit
+     * @throws ReplicaException.Busy if nothing was done
+     */
+    WriteOutcome run(RequestContext call, Command.Write write, boolean concurrent) {
+        if (concurrent) {
+            WriteOutcome outcome = attempt(call, write, true);
+            if (!(outcome instanceof WriteOutcome.Conflict)) {
+                return outcome;
+            }
+        }
+        return attempt(call, write, false);
+    }
+
+    private WriteOutcome attempt(RequestContext call, Command.Write write, boolean concurrent) {
+        Session session = call.session();
+        ClientTransaction transaction = client.open(write.session(), session::user);
+        session.setCanceller(transaction::close);
+        try {
+            TransactionReply trial = transaction.runHeavy(write, concurrent, call.deadline(), call.work());
+            if (trial.status() == Status.COMMITTED) {
+                return WriteOutcome.of(trial.results()); // of an earlier request with the same key
+            }
+            if (trial.status() != Status.OPEN && trial.status() != Status.ENDED) {
+                throw new ReplicaException.Busy("nothing was done: " + trial.message() + ". Try again.");
+            }
+            Failed last = lastFailure(trial.results());
+            if (last == null || (trial.status() == Status.OPEN && write.mode() != Mode.ATOMIC)) {
+                return commit(call, transaction, write.key(), trial.results());
+            }
+            transaction.close();
+            return failed(call, write, trial.results(), last, concurrent);
+        } finally {
+            session.setCanceller(null);
+            transaction.close();
+        }
+    }
+
+    private static @Nullable Failed lastFailure(List<StatementResult> results) {
+        return !results.isEmpty() && results.get(results.size() - 1) instanceof Failed failed ? failed : null;
+    }
+
+    private static WriteOutcome commit(
+            RequestContext call,
+            ClientTransaction transaction,
+            @Nullable IdempotencyKey key,
+            List<StatementResult> trial) {
+        TransactionReply reply = transaction.commit(key, call.deadline(), call.work());
+        if (reply.status() != Status.COMMITTED && reply.status() != Status.ENDED) {
+            throw new ReplicaException.Busy(SessionTransactions.refusal(reply).message());
+        }
+        WriteOutcome applied = WriteOutcome.of(reply.results());
+        if (key != null) {
+            return applied instanceof WriteOutcome.Answered logged ? withUnlogged(logged, trial) : applied;
+        }
+        if (reply.status() == Status.COMMITTED) {
+            return new WriteOutcome.Answered(trial);
+        }
+        return applied instanceof WriteOutcome.Conflict
+                ? applied
+                : new WriteOutcome.RolledBack((Failed) reply.results().get(0), trial.size());
+    }
+
+    /** Adds the result of a last statement that the leader refused, and therefore kept out of the log. */
+    private static WriteOutcome withUnlogged(WriteOutcome.Answered logged, List<StatementResult> trial) {
+        List<StatementResult> results = new ArrayList<>(logged.results());
+        trial.stream().skip(results.size()).filter(Failed.class::isInstance).forEach(results::add);
+        return new WriteOutcome.Answered(results);
+    }
+
+    /** Returns the outcome of a write that the failure of its last result has undone completely. */
+    private WriteOutcome failed(
+            RequestContext call, Command.Write write, List<StatementResult> trial, Failed cause, boolean concurrent) {
+        boolean stopped = cause.code() == SqlErrors.TIMED_OUT || cause.code() == SqlErrors.NO_MEMORY;
+        // Without the lock, only a COMMIT proves that the statements saw the latest state.
+        if (cause.code() == SqlErrors.BUSY_SNAPSHOT || (concurrent && !stopped)) {
+            return new WriteOutcome.Conflict(cause);
+        }
+        boolean atomic = write.mode() == Mode.ATOMIC;
+        List<StatementResult> results =
+                atomic ? trial : Collections.nCopies(write.statements().size(), cause);
+        if (stopped) {
+            return new WriteOutcome.Answered(results); // running the statements one by one would only take longer
+        }
+        IdempotencyKey key = write.key();
+        if (key != null && commands.rules().treatHeavyFailuresAlike()) {
+            return WriteOutcome.of(commands.propose(
+                    new Command.FailedWrite(key, results),
+                    Deadline.in(call.options().timeout())));
+        }
+        return atomic ? new WriteOutcome.Answered(results) : new WriteOutcome.RolledBack(cause, results.size());
+    }
+}
