@@ -193,18 +193,22 @@ class EveryWayTests {
         Function<Statement, String> ask =
                 session.andThen(answer -> answer.replace(" (the transaction was rolled back)", ""));
         List<String> answers = new ArrayList<>();
-        ask.apply(Statement.of(begin));
+        assertThat(ask.apply(Statement.of(begin))).isEqualTo(Answer.OK);
         for (Statement statement : statements) {
             String answer = ask.apply(statement);
             answers.add(answer);
             if (answer.startsWith(Answer.FAILED)) {
-                ask.apply(Statement.of("ROLLBACK"));
+                rollBackIfOpen(ask);
                 return answers;
             }
         }
         String commit = ask.apply(Statement.of("COMMIT"));
-        ask.apply(Statement.of("ROLLBACK")); // in plain SQLite, a deferred key leaves it open
+        rollBackIfOpen(ask); // in plain SQLite, a deferred key leaves it open
         return commit.equals(Answer.OK) ? answers : Collections.nCopies(answers.size(), commit);
+    }
+
+    private static void rollBackIfOpen(Function<Statement, String> ask) {
+        assertThat(ask.apply(Statement.of("ROLLBACK"))).containsAnyOf(Answer.OK, "no transaction is active");
     }
 
     private void expectEverywhere(Request request, List<String> expected) throws IOException {
