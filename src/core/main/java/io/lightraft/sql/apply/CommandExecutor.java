@@ -112,6 +112,10 @@ public final class CommandExecutor implements AutoCloseable {
         final int statement;
         public final StatementResult.Failed failure;
 
+        public TransactionLost(StatementResult.Failed failure) {
+            this(0, failure);
+        }
+
         TransactionLost(int statement, StatementResult.Failed failure) {
             super(failure.message(), null, false, false);
             this.statement = statement;

@@ -144,7 +144,7 @@ public final class SqliteConnections {
             execute(connection, "PRAGMA trusted_schema=ON");
             // With temp_store=MEMORY, one large sort could take the whole process down.
             execute(connection, "PRAGMA temp_store=FILE");
-            execute(connection, "PRAGMA cache_size=-16384");
+            PageCache.LARGE.applyTo(connection);
             execute(connection, "PRAGMA mmap_size=0");
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 0);
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_WORKER_THREADS, 0);

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +18,6 @@ public final class WriteGate {
     private final AtomicInteger generation = new AtomicInteger();
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile boolean applierWaits;
-    private volatile boolean applierHolds;
-    private final AtomicLong turns = new AtomicLong();
     private volatile @Nullable WriteBlocker blocker;
     private volatile Runnable onWanted = () -> {};
 
@@ -44,7 +41,6 @@ public final class WriteGate {
         permit.acquireUninterruptibly();
         waiting.decrementAndGet();
         applierWaits = false;
-        applierHolds = true;
     }
 
     /** Takes the lock for transactions. Returns false if it was not released in time. */
@@ -84,19 +80,7 @@ public final class WriteGate {
 
     /** Releases the lock. Its holder must call this exactly once. */
     public void leave() {
-        applierHolds = false;
-        nextTurn();
         permit.release();
-    }
-
-    /** Records that the holder has finished one piece of work, although it keeps the lock. */
-    public void nextTurn() {
-        turns.incrementAndGet();
-    }
-
-    /** Returns a number that stays the same while a transaction holds the lock for one piece of work; else -1. */
-    public long transactionTurn() {
-        return permit.availablePermits() > 0 || applierHolds ? -1 : turns.get();
     }
 
     /** Returns the transaction that has been keeping others out for seconds, if any. */

@@ -2,19 +2,17 @@ package io.lightraft.sql.transaction;
 
 import io.lightraft.node.api.state.WriteBlocker;
 import io.lightraft.sql.connection.WriteGate;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 
 /**
- * Finds the statement that keeps all other writes waiting, for the node's health. Time is counted in checks, so that a
- * pause of the process doesn't count. Used by one thread at a time.
+ * Finds the statement that keeps all other writes waiting, for the node's health.
  */
 final class BlockerWatch {
     /** Longer than any work without the write lock may take, and than an interrupted statement needs to end. */
     static final Duration MAX_TIME = Duration.ofSeconds(3);
-
-    private static final long MAX_SHARED_MILLIS = 1_000;
 
     private static final WriteBlocker STUCK = new WriteBlocker(
             "a statement in a transaction can't be interrupted, and blocks this node's database"
@@ -23,34 +21,23 @@ final class BlockerWatch {
             true);
 
     private final WriteGate gate;
-    private final SharedWriter shared;
-    private final long intervalMillis;
-    private long turn = -1;
-    private long heldMillis;
+    private final Watchdog watchdog;
 
-    BlockerWatch(WriteGate gate, SharedWriter shared, long intervalMillis) {
+    BlockerWatch(WriteGate gate, Watchdog watchdog) {
         this.gate = gate;
-        this.shared = shared;
-        this.intervalMillis = intervalMillis;
+        this.watchdog = watchdog;
     }
 
     /** @param open the transactions by their names */
     void check(Map<UUID, ServedTransaction> open, long nowNanos) {
         for (Map.Entry<UUID, ServedTransaction> entry : open.entrySet()) {
             if (entry.getValue().holdsLock()) {
-                heldMillis = 0;
                 long millis = entry.getValue().workedMillis(nowNanos);
                 gate.setBlocker(millis < MAX_TIME.toMillis() ? null : slow(entry.getKey(), millis));
                 return;
             }
         }
-        long now = gate.transactionTurn();
-        heldMillis = now >= 0 && now == turn ? heldMillis + intervalMillis : 0;
-        turn = now;
-        if (heldMillis > MAX_SHARED_MILLIS) {
-            shared.interrupt();
-        }
-        gate.setBlocker(heldMillis > MAX_TIME.toMillis() ? STUCK : null);
+        gate.setBlocker(watchdog.isWriterStuck() ? STUCK : null);
     }
 
     private static WriteBlocker slow(UUID name, long millis) {

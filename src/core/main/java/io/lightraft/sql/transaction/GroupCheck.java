@@ -90,6 +90,9 @@ final class GroupCheck {
                                     "SQLite failed on the leader: " + SqlErrors.message(e)));
                     startAgain(candidates);
                 }
+                if (passed.isEmpty() && limit.getAsBoolean() && member.outcome().isDone()) {
+                    break; // several slow replays must not add up in one turn
+                }
             }
             return handOver(candidates);
         } finally {

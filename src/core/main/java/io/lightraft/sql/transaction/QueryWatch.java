@@ -1,14 +1,8 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.sql.connection.ClusterLimits;
-import io.lightraft.sql.guard.QueryMemory;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Limits the time and memory of statements in transactions where an interrupt is not enough. Thread-safe. */
+/** Limits the time of statements in transactions where an interrupt is not enough. Thread-safe. */
 final class QueryWatch {
 
     private static final Logger log = LoggerFactory.getLogger(QueryWatch.class);
@@ -28,12 +22,8 @@ final class QueryWatch {
     private static final int POLL_MILLIS = 200;
     private static final int MAX_STUCK = 4;
 
-    /** The native memory of the process when a request was first seen. */
-    private record Start(long requestNanos, long nativeBytes) {}
-
     private final Executor threads;
     private final Set<ServedTransaction> stuck = ConcurrentHashMap.newKeySet();
-    private Map<ServedTransaction, Start> starts = Map.of();
 
     /** @param threads must have a stack that is large enough for SQL */
     QueryWatch(Executor threads) {
@@ -91,25 +81,5 @@ final class QueryWatch {
                 }
             }
         }
-    }
-
-    /** Ends a transaction that only reads if the process has grown too much during its current request. */
-    synchronized void limitMemory(Collection<ServedTransaction> open, ClusterLimits limits) {
-        List<ServedTransaction> reading = open.stream()
-                .filter(served -> served.isWorking() && !served.runner.isWaiting() && !served.holdsLock())
-                .toList();
-        long now = reading.isEmpty() ? QueryMemory.UNKNOWN : QueryMemory.nativeBytes();
-        Map<ServedTransaction, Start> seen = new HashMap<>();
-        for (ServedTransaction served : reading) {
-            Start start = starts.get(served);
-            if (start == null || start.requestNanos != served.usedNanos()) {
-                start = new Start(served.usedNanos(), now);
-            }
-            if (now - start.nativeBytes > QueryMemory.budget(limits, reading.size())) {
-                served.live.close(QueryMemory.EXCEEDED);
-            }
-            seen.put(served, start);
-        }
-        starts = seen;
     }
 }

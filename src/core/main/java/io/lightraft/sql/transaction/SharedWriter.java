@@ -61,9 +61,6 @@ final class SharedWriter implements AutoCloseable {
     private @Nullable TransactionConnection connection;
     private @Nullable Transcript resumed;
 
-    /** The connection while it runs new statements. Guarded by this. */
-    private @Nullable TransactionConnection working;
-
     SharedWriter(TransactionConnections connections, WriteGate gate, String name) {
         this.connections = connections;
         this.gate = gate;
@@ -156,7 +153,6 @@ final class SharedWriter implements AutoCloseable {
     private boolean resume(Transcript transcript, Work work)
             throws SQLException, TransactionLost, TransactionEndedException {
         boolean isOpen = false;
-        gate.nextTurn();
         try {
             TransactionConnection shared = connection;
             if (shared == null || resumed != transcript) {
@@ -169,7 +165,7 @@ final class SharedWriter implements AutoCloseable {
                 }
                 resumed = transcript;
             }
-            runInterruptibly(work, shared, transcript);
+            work.run(shared, transcript);
             isOpen = true;
             return true;
         } finally {
@@ -179,37 +175,12 @@ final class SharedWriter implements AutoCloseable {
         }
     }
 
-    private void runInterruptibly(Work work, TransactionConnection shared, Transcript transcript)
-            throws SQLException, TransactionLost {
-        setWorking(shared);
-        try {
-            work.run(shared, transcript);
-        } finally {
-            setWorking(null);
-        }
-    }
-
-    private synchronized void setWorking(@Nullable TransactionConnection shared) {
-        working = shared;
-    }
-
-    /**
-     * Interrupts the running statement, which then takes the write lock. Its own limit is checked only every thousand
-     * steps, and those may take seconds.
-     */
-    synchronized void interrupt() {
-        if (working != null) {
-            working.interrupt();
-        }
-    }
-
     /**
      * Runs a task before all waiting statements, with the gate entered and no transaction open. It may call {@link
      * #leave}. Doesn't wait for it.
      */
     void runFirst(Runnable task) {
         queue.addFirst(() -> {
-            gate.nextTurn();
             park();
             task.run();
         });

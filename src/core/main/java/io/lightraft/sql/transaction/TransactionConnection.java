@@ -9,7 +9,7 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
-import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.PageCache;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
@@ -20,14 +20,18 @@ import io.lightraft.sql.rowid.RowidInserts;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.watchdog.StatementWatch;
+import io.lightraft.sql.watchdog.StopReason;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /** A connection that runs interactive transactions, one after the other. It is set up like the writer's. */
 final class TransactionConnection {
@@ -38,6 +42,12 @@ final class TransactionConnection {
     /** A shorter transaction can't have written enough to matter for the disk. */
     private static final long LARGE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    private static final StatementResult.Failed OUT_OF_MEMORY = new StatementResult.Failed(
+            SqlErrors.NO_MEMORY,
+            "out of memory: the statement was stopped and its transaction rolled back, because the leader's memory grew"
+                    + " too much while it ran. Look for a trigger that recurses without end, split the statement, or"
+                    + " raise -Xmx");
+
     /** The generation of the {@link WriteGate} in which it was opened. */
     final int generation;
 
@@ -46,19 +56,22 @@ final class TransactionConnection {
     private final ClusterLimits limits;
     private final WriteGate gate;
     private final QueryCosts costs;
+    private final StatementWatch watch;
     /** The tables that are named like shadow tables, but are known not to be. */
     private final Set<String> ordinaryTables = new HashSet<>();
 
     private @Nullable RowidInserts inserts;
     private @Nullable ObjLongConsumer<String> onRowWritten;
     private boolean beganAsWriter;
+    private PageCache cache = PageCache.LARGE;
+    private WorkLimit workLimit = WorkLimit.NONE;
 
     /** Since when the open transaction may write; 0 if it only reads. */
     private long writesSinceNanos;
 
     private volatile boolean broken;
 
-    TransactionConnection(SqliteStateMachine machine) throws SQLException {
+    TransactionConnection(SqliteStateMachine machine, Watchdog watchdog) throws SQLException {
         gate = machine.writeGate();
         generation = gate.generation();
         limits = machine.limits();
@@ -76,6 +89,7 @@ final class TransactionConnection {
             writer.close();
             throw e;
         }
+        watch = watchdog.watch(writer.connection());
         writer.onRowWritten((table, rowid) -> {
             if (onRowWritten != null) {
                 onRowWritten.accept(table, rowid);
@@ -89,10 +103,22 @@ final class TransactionConnection {
      * @param writes whether to take SQLite's write lock at once; the caller must have entered the gate then
      */
     void begin(SessionValues session, boolean writes) throws SQLException {
+        useCache(writes ? PageCache.LARGE : PageCache.SMALL);
         writer.settings().use(settings(session));
         writer.execute(writes ? "BEGIN IMMEDIATE" : "BEGIN");
         beganAsWriter = writes;
         writesSinceNanos = writes ? System.nanoTime() : 0;
+    }
+
+    void useCache(PageCache size) {
+        try {
+            if (cache != size) {
+                size.applyTo(writer.connection());
+                cache = size;
+            }
+        } catch (SQLException e) {
+            broken = true; // so that it is closed, with its cache
+        }
     }
 
     boolean beganAsWriter() {
@@ -119,6 +145,7 @@ final class TransactionConnection {
         }
         try {
             writer.execute(UPGRADE);
+            useCache(PageCache.LARGE);
             writesSinceNanos = System.nanoTime();
             return true;
         } catch (SQLException e) {
@@ -161,7 +188,7 @@ final class TransactionConnection {
     }
 
     StatementResult write(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
-        return executor.step(recorded);
+        return watched(() -> executor.step(recorded));
     }
 
     /** See {@link CommandExecutor#failsAlone}. */
@@ -184,6 +211,11 @@ final class TransactionConnection {
 
     /** Runs a read, which sees the transaction's snapshot and its own writes. */
     StatementResult read(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
+        return watched(() -> readWithinLengthLimit(recorded));
+    }
+
+    private StatementResult readWithinLengthLimit(RecordedStatement recorded)
+            throws SQLException, CommandExecutor.TransactionLost {
         QueryCost cost = costs.of(recorded.statement().sql());
         if (cost.isOrdinary()) {
             return executor.read(recorded);
@@ -193,14 +225,48 @@ final class TransactionConnection {
         }
     }
 
+    private interface Execution {
+        StatementResult run() throws SQLException, CommandExecutor.TransactionLost;
+    }
+
+    /** A statement that was stopped fails whatever its result, as the interrupt may have rolled the transaction back. */
+    private StatementResult watched(Execution statement) throws SQLException, CommandExecutor.TransactionLost {
+        if (workLimit.getAsBoolean()) {
+            throw interrupted();
+        }
+        checkNotStopped();
+        watch.begin(writesSinceNanos != 0);
+        try {
+            return statement.run();
+        } finally {
+            watch.end();
+            checkNotStopped();
+        }
+    }
+
+    private void checkNotStopped() throws SQLException, CommandExecutor.TransactionLost {
+        StopReason reason = watch.stopReason();
+        if (reason == StopReason.MEMORY) {
+            throw new CommandExecutor.TransactionLost(OUT_OF_MEMORY);
+        } else if (reason != null) {
+            throw interrupted();
+        }
+    }
+
+    private static SQLException interrupted() {
+        return new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT);
+    }
+
     /** Runs one of Lightraft's own statements. */
     void execute(String sql) throws SQLException {
         writer.execute(sql);
     }
 
-    /** Makes statements throw SQLITE_INTERRUPT once a condition holds. */
-    void stopWhen(BooleanSupplier condition) {
-        executor.stopWhen(condition);
+    /** Makes statements throw SQLITE_INTERRUPT once a limit is exceeded. */
+    void stopWhen(WorkLimit limit) {
+        workLimit = limit;
+        executor.stopWhen(limit);
+        watch.limit(limit);
     }
 
     /** Sets who is told of written rows; see {@link WriteConnection#onRowWritten}. */
@@ -220,8 +286,7 @@ final class TransactionConnection {
 
     /** Interrupts the running statement, if any. May be called by any thread. */
     void interrupt() {
-        broken = true; // never reuse it: a late interrupt could hit the next transaction
-        SqliteConnections.interrupt(writer.connection());
+        watch.stop(StopReason.CANCELLED);
     }
 
     /** Rolls back the SQLite transaction, if there is one. */
@@ -244,10 +309,11 @@ final class TransactionConnection {
      * tells other connections about a new schema, but not about new statistics.
      */
     boolean isOutdated() {
-        return broken || writer.needsReopen() || generation != gate.generation();
+        return broken || watch.stopReason() != null || writer.needsReopen() || generation != gate.generation();
     }
 
     void close() {
+        watch.close();
         try {
             executor.close();
             writer.close();

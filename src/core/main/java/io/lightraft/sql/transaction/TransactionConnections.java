@@ -3,6 +3,8 @@ package io.lightraft.sql.transaction;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.connection.PageCache;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,6 +21,7 @@ final class TransactionConnections {
     private record Idle(TransactionConnection connection, long sinceNanos) {}
 
     private final SqliteStateMachine machine;
+    private final Watchdog watchdog;
     /** Most recently used first. */
     private final Deque<Idle> idle = new ArrayDeque<>();
 
@@ -28,7 +31,8 @@ final class TransactionConnections {
     private int lent;
     private volatile @Nullable String closedFor;
 
-    TransactionConnections(SqliteStateMachine machine) {
+    TransactionConnections(SqliteStateMachine machine, Watchdog watchdog) {
+        this.watchdog = watchdog;
         this.machine = machine;
     }
 
@@ -56,7 +60,7 @@ final class TransactionConnections {
                 connection.close();
                 connection = null;
             }
-            connection = connection != null ? connection : new TransactionConnection(machine);
+            connection = connection != null ? connection : new TransactionConnection(machine, watchdog);
             connection.begin(session, writes);
             connection.start(session);
             return connection;
@@ -77,6 +81,7 @@ final class TransactionConnections {
                 if (writer == null && connection.beganAsWriter()) {
                     writer = connection;
                 } else {
+                    connection.useCache(PageCache.SMALL);
                     idle.addFirst(new Idle(connection, System.nanoTime()));
                 }
                 lent--;

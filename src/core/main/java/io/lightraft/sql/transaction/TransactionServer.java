@@ -20,6 +20,7 @@ import io.lightraft.sql.transaction.protocol.TransactionCodec;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -88,6 +89,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final ExecutorService appenders;
 
     private final QueryWatch queries;
+    private final Watchdog watchdog;
 
     /**
      * Creates the server, and starts checking for overdue transactions.
@@ -121,13 +123,14 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         clock = new ScheduledThreadPoolExecutor(1, task -> thread(task, "transactions-"));
         appenders = Executors.newCachedThreadPool(task -> thread(task, "long-commit-"));
         queries = new QueryWatch(appenders);
-        connections = new TransactionConnections(machine);
+        watchdog = new Watchdog(machine);
+        connections = new TransactionConnections(machine, watchdog);
         machine.onRowWritten((table, rowid) -> reservations.written(table, rowid, null));
         SharedWriter writer = new SharedWriter(
                 connections,
                 machine.writeGate(),
                 "shared-writer-" + machine.file().getFileName());
-        blockers = new BlockerWatch(machine.writeGate(), writer, POLL_MILLIS);
+        blockers = new BlockerWatch(machine.writeGate(), watchdog);
         Supplier<GroupCheck> checks =
                 () -> new GroupCheck(connections, reservations, stats, !machine.allowsGroupCommit());
         services = new LeaderServices(
@@ -336,7 +339,6 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 oldest.remove();
             }
         }
-        queries.limitMemory(open.values(), machine.limits());
         connections.shrink();
         blockers.check(open, now);
     }
@@ -398,6 +400,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             endAll("the leader is shutting down");
             clock.shutdownNow();
             appenders.shutdown();
+            watchdog.close();
             services.writer().close();
         }
     }

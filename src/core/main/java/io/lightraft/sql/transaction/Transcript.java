@@ -51,8 +51,8 @@ final class Transcript {
     /** The lock's holder keeps more, as it is the only one, and may still be asked to release the lock. */
     private static final int HOLDER_FACTOR = 16;
 
-    /** How long a replay may take. That is far more than at first, but the data may have grown. */
-    private static final Duration MAX_REPLAY = Duration.ofSeconds(3);
+    /** A replay may take this much, plus twice the work of the first run. The data may have grown, but others wait. */
+    private static final Duration REPLAY_ALLOWANCE = Duration.ofMillis(300);
 
     private static final int STEP_BYTES = 200;
     /** A LIKE pattern up to this length is never too long for {@link LongTexts}. */
@@ -277,7 +277,7 @@ final class Transcript {
             validAt = conflict == null ? lastSqlIndex : -1;
             return conflict;
         }
-        WorkLimit limit = new WorkLimit(MAX_REPLAY);
+        WorkLimit limit = new WorkLimit(REPLAY_ALLOWANCE.plusNanos(2 * workNanos));
         connection.stopWhen(limit);
         try {
             // On the very state on which they were last checked, the reads can only give the same answers.

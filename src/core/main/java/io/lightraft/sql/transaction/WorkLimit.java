@@ -1,21 +1,27 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.sql.watchdog.StatementWatch;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
  * A limit on the current thread's work from now on. It counts CPU time, so a busy machine or a paused process doesn't
- * make cheap statements look expensive.
+ * make cheap statements look expensive. Any thread may check it.
  */
-final class WorkLimit implements BooleanSupplier {
+final class WorkLimit implements BooleanSupplier, StatementWatch.TimeLimit {
 
-    static final BooleanSupplier NONE = () -> false;
+    static final WorkLimit NONE = new WorkLimit(Duration.ofNanos(Long.MAX_VALUE));
+
+    /** Others wait for the work, so it also ends after this many times its limit, however little CPU it has had. */
+    private static final int MAX_SLOWDOWN = 5;
 
     private final long nanos;
+    private final long threadId = Thread.currentThread().getId();
     private final long startNanos = System.nanoTime();
-    private final long startCpuNanos = cpuNanos();
+    private final long startCpuNanos = cpuNanos(threadId);
 
     WorkLimit(Duration work) {
         nanos = work.toNanos();
@@ -23,18 +29,27 @@ final class WorkLimit implements BooleanSupplier {
 
     /** Returns the CPU time of the current thread, or the elapsed time where the JVM doesn't measure that. */
     static long cpuNanos() {
-        long cpu = Threads.BEAN.isCurrentThreadCpuTimeSupported() ? Threads.BEAN.getCurrentThreadCpuTime() : -1;
+        return cpuNanos(Thread.currentThread().getId());
+    }
+
+    private static long cpuNanos(long threadId) {
+        long cpu = Threads.BEAN.isThreadCpuTimeSupported() ? Threads.BEAN.getThreadCpuTime(threadId) : -1;
         return cpu < 0 ? System.nanoTime() : cpu;
     }
 
     long usedNanos() {
-        return cpuNanos() - startCpuNanos;
+        return cpuNanos(threadId) - startCpuNanos;
     }
 
     /** Whether the limit is exceeded. */
     @Override
     public boolean getAsBoolean() {
         return System.nanoTime() - startNanos > nanos && usedNanos() > nanos;
+    }
+
+    @Override
+    public boolean isExceeded(long watchedMillis) {
+        return TimeUnit.MILLISECONDS.toNanos(watchedMillis) / MAX_SLOWDOWN > nanos || getAsBoolean();
     }
 
     /** Loaded with the first transaction, not at the start. */

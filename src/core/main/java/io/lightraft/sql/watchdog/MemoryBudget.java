@@ -1,0 +1,75 @@
+package io.lightraft.sql.watchdog;
+
+import io.lightraft.sql.connection.ClusterLimits;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The native memory that all running statements share. When the process has grown by more during a statement, that
+ * statement is stopped. Used by the watchdog's thread.
+ */
+public final class MemoryBudget {
+
+    private static final long MIN_BYTES = 256L << 20;
+    private static final int VALUES_IN_BUDGET = 8;
+
+    /** A write gets this much more, for its page cache and for sorting. So queries are stopped first. */
+    private static final long WRITE_BYTES = 48L << 20;
+
+    /** How long to wait for a stopped statement to free its memory, before another one is blamed. */
+    private static final long MAX_RELEASE_MILLIS = 1_000;
+
+    private final Supplier<ClusterLimits> limits;
+    private final LongSupplier nativeBytes;
+    private @Nullable StatementWatch stopped;
+
+    MemoryBudget(Supplier<ClusterLimits> limits, LongSupplier nativeBytes) {
+        this.limits = limits;
+        this.nativeBytes = nativeBytes;
+    }
+
+    /** Returns how much the process may grow while a statement runs. */
+    public static long bytes(ClusterLimits limits) {
+        long ofValues = (long) VALUES_IN_BUDGET * limits.maxValueBytes();
+        return Math.max(Math.max(MIN_BYTES, ofValues), Runtime.getRuntime().maxMemory() / 2);
+    }
+
+    /** Stops one statement during which the process has grown too much: the newest one, if there are several. */
+    void enforce(List<StatementWatch> running) {
+        if (isReleasing(running) || running.isEmpty()) {
+            return;
+        }
+        long now = nativeBytes.getAsLong();
+        long budget = bytes(limits.get());
+        StatementWatch newest = null;
+        long leastGrowth = Long.MAX_VALUE;
+        for (StatementWatch watch : running) {
+            long growth = watch.memoryGrowth(now);
+            boolean exceeds = growth > (watch.holdsWriteLock() ? budget + WRITE_BYTES : budget);
+            if (exceeds && growth < leastGrowth && watch.stopReason() == null) {
+                newest = watch;
+                leastGrowth = growth;
+            }
+        }
+        if (newest != null) {
+            newest.stopForMemory();
+            stopped = newest;
+        }
+    }
+
+    /** Whether the statement that was stopped last is still ending. Afterwards its memory goes back to the system. */
+    private boolean isReleasing(List<StatementWatch> running) {
+        StatementWatch last = stopped;
+        if (last == null) {
+            return false;
+        }
+        if (running.contains(last) && last.stopReason() != null && last.stoppedMillis() < MAX_RELEASE_MILLIS) {
+            return true;
+        }
+        stopped = null;
+        NativeMemory.OF_PROCESS.trim();
+        return false;
+    }
+}

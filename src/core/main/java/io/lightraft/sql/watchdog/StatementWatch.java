@@ -1,0 +1,117 @@
+package io.lightraft.sql.watchdog;
+
+import io.lightraft.sql.connection.SqliteConnections;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * What the {@link Watchdog} knows about one connection. Its user calls {@link #begin} and {@link #end} around each
+ * statement. They take only this object's monitor, which keeps an interrupt from reaching a later statement.
+ * Thread-safe.
+ */
+public final class StatementWatch implements AutoCloseable {
+
+    /** A limit on the time of one or more statements. The watchdog's thread checks it. */
+    public interface TimeLimit {
+        /** Takes how long statements have run under this limit, not counting pauses of the process. */
+        boolean isExceeded(long watchedMillis);
+    }
+
+    private final SQLiteConnection connection;
+    private final Consumer<StatementWatch> onClose;
+
+    private TimeLimit limit = watchedMillis -> false;
+    private boolean running;
+    private boolean writes;
+    private volatile @Nullable StopReason stopReason;
+
+    private long watchedMillis;
+    private long stoppedMillis;
+    /** The native memory of the process when the watchdog first saw the statement. */
+    private long memoryAtStart = NativeMemory.UNKNOWN;
+
+    StatementWatch(SQLiteConnection connection, Consumer<StatementWatch> onClose) {
+        this.connection = connection;
+        this.onClose = onClose;
+    }
+
+    /** Sets the limit of the statements that follow. */
+    public synchronized void limit(TimeLimit newLimit) {
+        limit = newLimit;
+        watchedMillis = 0;
+    }
+
+    /** Marks the start of a statement. One that holds SQLite's write lock keeps all others from writing. */
+    public synchronized void begin(boolean holdsWriteLock) {
+        running = true;
+        writes = holdsWriteLock;
+        stoppedMillis = 0;
+        memoryAtStart = NativeMemory.UNKNOWN;
+    }
+
+    public synchronized void end() {
+        running = false;
+    }
+
+    /** Interrupts the running statement, if any, until it ends. The first reason counts. */
+    public synchronized void stop(StopReason reason) {
+        if (stopReason == null) {
+            stopReason = reason;
+        }
+        if (running) {
+            SqliteConnections.interrupt(connection);
+        }
+    }
+
+    /** Returns why this connection was stopped, or null if it may run statements. */
+    public @Nullable StopReason stopReason() {
+        return stopReason;
+    }
+
+    /** Counts one interval of the watchdog, and enforces the time limit. Returns whether a statement is running. */
+    synchronized boolean tick(long intervalMillis) {
+        if (!running) {
+            return false;
+        }
+        StopReason reason = stopReason;
+        if (reason != null) {
+            stoppedMillis += intervalMillis;
+            stop(reason); // SQLite forgets an interrupt that comes between two of its calls
+        } else if (limit.isExceeded(watchedMillis)) {
+            stop(StopReason.TIME);
+        }
+        watchedMillis += intervalMillis;
+        return true;
+    }
+
+    /** How long the running statement has ignored its interrupt; 0 if there is none. */
+    synchronized long stoppedMillis() {
+        return running ? stoppedMillis : 0;
+    }
+
+    synchronized boolean holdsWriteLock() {
+        return writes;
+    }
+
+    /** Returns how much the process has grown since this was first called for the running statement. */
+    synchronized long memoryGrowth(long nativeBytes) {
+        if (memoryAtStart == NativeMemory.UNKNOWN || !running) {
+            memoryAtStart = nativeBytes;
+        }
+        return nativeBytes - memoryAtStart;
+    }
+
+    /** Stops the statement that {@link #memoryGrowth} has measured, unless another one has taken its place. */
+    synchronized void stopForMemory() {
+        if (running && memoryAtStart != NativeMemory.UNKNOWN) {
+            stop(StopReason.MEMORY);
+        }
+    }
+
+    /** Ends the watch. Call it when the connection is closed. */
+    @Override
+    public void close() {
+        onClose.accept(this);
+    }
+}
