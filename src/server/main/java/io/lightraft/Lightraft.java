@@ -40,6 +40,9 @@ public final class Lightraft {
             System.out.println("Lightraft " + Objects.requireNonNullElse(version, "(development build)"));
         } else if (words.isEmpty() || args[0].startsWith("-")) {
             start(args); // without picocli, which takes long to load
+        } else if (args[0].matches("\\d.*")) {
+            args[0] = "--node.index=" + args[0];
+            start(args);
         } else {
             System.exit(runCommand(args));
         }

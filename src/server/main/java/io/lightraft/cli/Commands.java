@@ -31,7 +31,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 Without a command, starts this machine's node of lightraft.toml, or all nodes if they are all on this machine.
 
                 Options:
-                  --node.index=N           Start node N. With bin/lightraft, N alone does the same.
+                  --node.index=N           Start node N. As the first argument, N alone does the same.
                   --lightraft.config=FILE  Use FILE instead of ./lightraft.toml.
                   --KEY=VALUE              Set a Spring Boot property, such as --logging.level.io.lightraft=debug.
                   --version                Print the version.

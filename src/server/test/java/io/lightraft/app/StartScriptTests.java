@@ -67,7 +67,7 @@ class StartScriptTests {
 
     @Test
     void takesACollectorThatNeedsLittleMemoryUnlessAnotherIsChosen() throws Exception {
-        assertThat(options("17.0.15", "")).contains("-XX:+UseSerialGC", "--node.index=0");
+        assertThat(options("17.0.15", "")).contains("-XX:+UseSerialGC").endsWith("io.lightraft.Lightraft", "0");
         for (String collector : List.of("-XX:+UseG1GC", "-XX:+UseZGC", "-XX:+UseSerialGC")) {
             assertThat(options("25.0.3", "-Dx=* " + collector))
                     .filteredOn(option -> option.matches("-XX:\\+Use.*GC"))

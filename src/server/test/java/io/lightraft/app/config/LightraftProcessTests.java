@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs Lightraft as its own process, and tests what it writes where and how it exits. */
 @Tag("thorough")
@@ -78,9 +80,10 @@ class LightraftProcessTests {
         }
     }
 
-    @Test
-    void withAnIndexOneNodeRuns() throws Exception {
-        Process process = start(List.of(), "--node.index=1");
+    @ParameterizedTest
+    @ValueSource(strings = {"--node.index=1", "1"})
+    void withAnIndexOneNodeRuns(String argument) throws Exception {
+        Process process = start(List.of(), argument);
 
         awaitReady(process, 1);
         assertThat(output().lines())
