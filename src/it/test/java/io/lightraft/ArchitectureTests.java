@@ -138,6 +138,10 @@ class ArchitectureTests {
                 .definedBy(ROOT + "sql.function..")
                 .layer("connection")
                 .definedBy(ROOT + "sql.connection")
+                .layer("schema")
+                .definedBy(ROOT + "sql.schema")
+                .layer("analysis")
+                .definedBy(ROOT + "sql.analysis")
                 .layer("guard")
                 .definedBy(ROOT + "sql.guard")
                 .layer("plan")
@@ -170,19 +174,34 @@ class ArchitectureTests {
                 .mayOnlyAccessLayers("command")
                 .whereLayer("connection")
                 .mayOnlyAccessLayers("command", "text", "function")
+                .whereLayer("schema")
+                .mayOnlyAccessLayers("command", "text", "connection")
+                .whereLayer("analysis")
+                .mayOnlyAccessLayers("command", "text", "connection", "schema")
                 .whereLayer("guard")
-                .mayOnlyAccessLayers("command", "text", "function", "connection")
+                .mayOnlyAccessLayers("command", "text", "function", "connection", "schema")
                 .whereLayer("table")
                 .mayOnlyAccessLayers("command", "connection")
                 .whereLayer("feed")
-                .mayOnlyAccessLayers("command", "text", "function", "connection", "guard", "table")
+                .mayOnlyAccessLayers("command", "text", "function", "connection", "schema", "guard", "table")
                 .whereLayer("apply")
-                .mayOnlyAccessLayers("command", "text", "function", "connection", "guard", "table", "feed")
+                .mayOnlyAccessLayers(
+                        "command", "text", "function", "connection", "schema", "analysis", "guard", "table", "feed")
                 .whereLayer("rowid")
-                .mayOnlyAccessLayers("command", "text", "connection", "guard", "apply")
+                .mayOnlyAccessLayers("command", "text", "connection", "schema", "analysis", "guard", "apply")
                 .whereLayer("transaction")
                 .mayOnlyAccessLayers(
-                        "command", "text", "connection", "guard", "table", "apply", "rowid", "latency", "activity")
+                        "command",
+                        "text",
+                        "connection",
+                        "schema",
+                        "analysis",
+                        "guard",
+                        "table",
+                        "apply",
+                        "rowid",
+                        "latency",
+                        "activity")
                 .check(CLASSES);
     }
 

@@ -117,7 +117,7 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
 
     /** Returns a number that changes whenever the schema may have changed. */
     int generation() {
-        return machine.writeGate().generation() + fileReplacements.get();
+        return machine.writeGate().generation();
     }
 
     /** An action that uses a reader. */

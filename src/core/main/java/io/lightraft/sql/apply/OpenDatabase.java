@@ -53,6 +53,7 @@ final class OpenDatabase {
     private IdempotencyStore keys;
     private volatile AppliedState state;
     private volatile Set<Long> skips;
+    private volatile long schemaVersion;
     private volatile boolean deferredKeys;
     private boolean virtualTables;
 
@@ -185,6 +186,11 @@ final class OpenDatabase {
         return skips.contains(index);
     }
 
+    /** Returns {@code PRAGMA schema_version}, as of the last {@link #readSchemaAnew}. */
+    long schemaVersion() {
+        return schemaVersion;
+    }
+
     /** Whether the schema has keys that are checked at COMMIT, as of the last {@link #readSchemaAnew}. */
     boolean hasDeferredKeys() {
         return deferredKeys;
@@ -204,6 +210,7 @@ final class OpenDatabase {
         writer.settings().use(Settings.NONE); // reverse_unordered_selects would reverse the statistics too
         writer.execute("PRAGMA writable_schema = RESET");
         writer.use(limits); // the limits depend on the longest definition
+        schemaVersion = writer.number("PRAGMA main.schema_version");
         deferredKeys =
                 writer.number("SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE instr(lower(sql), 'deferred') > 0)") > 0;
         virtualTables =

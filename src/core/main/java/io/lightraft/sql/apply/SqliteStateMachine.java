@@ -12,6 +12,7 @@ import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.api.state.StateMachine.DiskSpaceWaiter;
 import io.lightraft.node.api.state.UnappliableEntryException;
 import io.lightraft.node.api.state.WriteBlocker;
+import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
@@ -50,11 +51,17 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     private final SqliteHashes hashes;
     private final WriteGate gate = new WriteGate();
     private final BatchApplier applier;
+    private final StatementAnalyzer analyzer;
     private volatile Runnable onApplied = () -> {};
 
     private SqliteStateMachine(OpenDatabase database) {
         this.database = database;
         hashes = new SqliteHashes(database);
+        analyzer = new StatementAnalyzer(database.file(), database::limits);
+        analyzer.beginGeneration(gate.generation(), database.schemaVersion());
+        gate.onGeneration(generation -> analyzer.beginGeneration(generation, database.schemaVersion()));
+        database.addUser(gate); // first, so that the others resume in the new file's generation
+        database.addUser(analyzer);
         database.addUser(hashes);
         applier = new BatchApplier(database, hashes, gate);
     }
@@ -129,6 +136,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     /** Sets what to run when readers can see new entries or a new file. It must return at once. */
     public void onApplied(Runnable listener) {
         onApplied = listener;
+    }
+
+    /** Returns the node's analyzer. Its generations are those of the {@link #writeGate}. */
+    public StatementAnalyzer analyzer() {
+        return analyzer;
     }
 
     public WriteGate writeGate() {
@@ -393,6 +405,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     @Override
     public void close() {
         try {
+            analyzer.close();
             hashes.suspend();
             database.close();
         } catch (SQLException e) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * arrival: to the apply worker, to the transaction that holds the cluster's write lock, or to the writer that concurrent
  * transactions share. Thread-safe.
  */
-public final class WriteGate {
+public final class WriteGate implements FileUser {
 
     private final Semaphore permit = new Semaphore(1, true);
     private final AtomicInteger generation = new AtomicInteger();
@@ -20,6 +21,7 @@ public final class WriteGate {
     private volatile boolean applierWaits;
     private volatile @Nullable WriteBlocker blocker;
     private volatile Runnable onWanted = () -> {};
+    private volatile IntConsumer onGeneration = number -> {};
 
     /** Returns a number that changes when connections opened earlier should no longer be used. */
     public int generation() {
@@ -27,7 +29,21 @@ public final class WriteGate {
     }
 
     public void nextGeneration() {
-        generation.incrementAndGet();
+        onGeneration.accept(generation.incrementAndGet());
+    }
+
+    @Override
+    public void suspend() {}
+
+    /** Begins a generation for the file that has replaced the old one. */
+    @Override
+    public void resume() {
+        nextGeneration();
+    }
+
+    /** Sets who is told the number of each new generation. */
+    public void onGeneration(IntConsumer listener) {
+        onGeneration = listener;
     }
 
     /** Sets what to run when somebody begins to wait, so that an idle holder can leave. */

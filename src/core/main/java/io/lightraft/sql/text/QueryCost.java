@@ -1,9 +1,11 @@
 package io.lightraft.sql.text;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +65,15 @@ public record QueryCost(int values, boolean slowCall) {
             token = next;
         }
         return new QueryCost((int) Math.min(MAX_VALUES, computed + bars / 2 + copies), slow);
+    }
+
+    /** Whether a table's definition calls a function that may take minutes. */
+    public static boolean callsSlowFunction(String definition) {
+        List<Token> tokens = SqlLexer.tokens(definition);
+        return IntStream.range(1, tokens.size())
+                .filter(at -> tokens.get(at).isOther('('))
+                .mapToObj(at -> AsciiCase.lower(tokens.get(at - 1).text()))
+                .anyMatch(SLOW::contains);
     }
 
     /** Whether the query needs no precautions. */

@@ -1,0 +1,57 @@
+package io.lightraft.sql.analysis;
+
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.ConnectionSettings;
+import io.lightraft.sql.connection.PreparedStatements;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.schema.SchemaCatalog;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * The connection that compiles statements for the analyzer. No other would do: a reader doesn't load triggers, and on a
+ * writer EXPLAIN would reset {@code changes()}. Used by one thread at a time.
+ */
+final class AnalysisConnection implements AutoCloseable {
+
+    private final SQLiteConnection connection;
+    private final ClusterLimits limits;
+    private final ConnectionSettings settings;
+    private final PreparedStatements prepared;
+
+    AnalysisConnection(Path file, ClusterLimits limits) throws SQLException {
+        this.limits = limits;
+        connection = SqliteConnections.openChecker(file, limits);
+        settings = new ConnectionSettings(connection);
+        prepared = new PreparedStatements(connection);
+    }
+
+    ClusterLimits limits() {
+        return limits;
+    }
+
+    /** Reads the current schema. That also makes SQLite notice another connection's DDL, which EXPLAIN doesn't. */
+    SchemaCatalog readCatalog() throws SQLException {
+        return SchemaCatalog.read(connection);
+    }
+
+    /** Returns the version of the file's current schema, which only ever rises. */
+    long schemaVersion() throws SQLException {
+        try (ResultSet row = prepared.get("PRAGMA main.schema_version").executeQuery()) {
+            return row.next() ? row.getLong(1) : -1;
+        }
+    }
+
+    ProgramTables compile(SchemaCatalog catalog, Settings wanted, String sql) throws SQLException {
+        settings.use(wanted);
+        return ProgramTables.of(connection, catalog, sql);
+    }
+
+    @Override
+    public void close() throws SQLException {
+        SqliteConnections.close(connection);
+    }
+}

@@ -1,0 +1,31 @@
+package io.lightraft.sql.analysis;
+
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.text.QueryCost;
+
+/** One version of the schema, with what it adds to the cost and the size of statements. Thread-safe. */
+public final class AnalyzedSchema {
+
+    private final SchemaCatalog catalog;
+    private final SchemaCosts costs;
+    private final StatementSizes sizes;
+
+    AnalyzedSchema(SchemaCatalog catalog) {
+        this.catalog = catalog;
+        costs = new SchemaCosts(catalog);
+        sizes = new StatementSizes(catalog);
+    }
+
+    public SchemaCatalog catalog() {
+        return catalog;
+    }
+
+    /** Returns a statement's cost. That needs no EXPLAIN, so it is cheap even for a text that is sent only once. */
+    public QueryCost cost(String sql) {
+        return costs.of(sql);
+    }
+
+    public StatementSizes sizes() {
+        return sizes;
+    }
+}

@@ -1,0 +1,90 @@
+package io.lightraft.sql.analysis;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlText;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.Set;
+
+/** The tables that SQLite's program for a query, INSERT, UPDATE or DELETE opens, as EXPLAIN lists them. */
+final class ProgramTables {
+
+    /** The columns of EXPLAIN. */
+    private static final int OPCODE = 2;
+
+    private static final int P1 = 3;
+    private static final int P2 = 4;
+    private static final int P3 = 5;
+    private static final int P4 = 6;
+
+    private static final int MAIN_DATABASE = 0;
+
+    /** Functions that report on the connection, or run SQL of their own. EXPLAIN adds the number of arguments. */
+    private static final Set<String> READ_ANYTHING =
+            Set.of("changes(0)", "total_changes(0)", "last_insert_rowid(0)", "rtreecheck(-1)");
+
+    private final SchemaCatalog catalog;
+    private final Set<String> read = new HashSet<>();
+    private final Set<String> written = new HashSet<>();
+    private boolean readsAll;
+    private boolean writesAll;
+
+    private ProgramTables(SchemaCatalog catalog) {
+        this.catalog = catalog;
+    }
+
+    /**
+     * Compiles a statement. One that SQLite rejects uses every table, as a change of the schema may make it valid.
+     *
+     * @param catalog the schema that the connection has loaded
+     */
+    static ProgramTables of(Connection connection, SchemaCatalog catalog, String sql) throws SQLException {
+        ProgramTables tables = new ProgramTables(catalog);
+        try {
+            Queries.forEach(connection, "EXPLAIN " + sql, tables::add);
+        } catch (SQLException e) {
+            if (!SqlErrors.isPrimary(e, SqlErrors.ERROR) && !SqlErrors.isPrimary(e, SqlErrors.TOO_BIG)) {
+                throw e;
+            }
+            tables.writesAll = true;
+        }
+        return tables;
+    }
+
+    TableSet reads() {
+        return readsAll || writesAll ? TableSet.ALL : TableSet.of(read).union(writes());
+    }
+
+    TableSet writes() {
+        return writesAll ? TableSet.ALL : TableSet.of(written);
+    }
+
+    private void add(ResultSet instruction) throws SQLException {
+        switch (instruction.getString(OPCODE)) {
+            case "OpenRead", "ReopenIdx" -> readsAll |= !add(read, instruction.getInt(P3), instruction.getInt(P2));
+            case "OpenWrite" -> writesAll |= !add(written, instruction.getInt(P3), instruction.getInt(P2));
+            case "Clear" -> writesAll |= !add(written, instruction.getInt(P2), instruction.getInt(P1));
+            case "VOpen" -> readsAll = true;
+            case "VUpdate" -> writesAll = true;
+            case "Function", "PureFunc" -> readsAll |= READ_ANYTHING.contains(instruction.getString(P4));
+            default -> {}
+        }
+    }
+
+    /** Adds the table that a b-tree belongs to. Returns false unless it is one that only statements change. */
+    private boolean add(Set<String> tables, int database, int rootPage) {
+        SchemaObject tree = database == MAIN_DATABASE ? catalog.atRootPage(rootPage) : null;
+        if (tree == null) {
+            return false;
+        }
+        String table = AsciiCase.lower(tree.table());
+        tables.add(table);
+        return !table.startsWith(SqlText.RESERVED_PREFIX) && !table.startsWith("sqlite_stat");
+    }
+}

@@ -1,0 +1,52 @@
+package io.lightraft.sql.analysis;
+
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.text.QueryCost;
+import io.lightraft.sql.text.TextCache;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The {@link QueryCost} of statements, with what the views and tables of one schema add to it. Thread-safe. */
+final class SchemaCosts {
+
+    private static final QueryCost SLOW_CALL = new QueryCost(0, true);
+
+    private final SchemaCatalog catalog;
+    private final TextCache<QueryCost> statements = new TextCache<>();
+
+    /** The cost of reading each view or table that was needed so far, by lower-case name. Guarded by this. */
+    private final Map<String, QueryCost> relations = new HashMap<>();
+
+    SchemaCosts(SchemaCatalog catalog) {
+        this.catalog = catalog;
+    }
+
+    QueryCost of(String sql) {
+        QueryCost known = statements.get(sql);
+        return known != null ? known : statements.put(sql, QueryCost.of(sql, this::ofName));
+    }
+
+    private QueryCost ofName(String name) {
+        SchemaObject relation = catalog.find(name);
+        return relation == null || relation.type() == SchemaObject.Type.INDEX
+                ? QueryCost.NONE
+                : ofRelation(name, relation);
+    }
+
+    private synchronized QueryCost ofRelation(String name, SchemaObject relation) {
+        QueryCost cost = relations.putIfAbsent(name, QueryCost.NONE); // first, because a view's definition names it
+        if (cost == null) {
+            cost = relation.type() == SchemaObject.Type.VIEW
+                    ? QueryCost.of(relation.sql(), this::ofName)
+                    : ofTable(relation);
+            relations.put(name, cost);
+        }
+        return cost;
+    }
+
+    /** A generated column may make a slow call. */
+    private static QueryCost ofTable(SchemaObject table) {
+        return QueryCost.callsSlowFunction(table.sql()) ? SLOW_CALL : QueryCost.NONE;
+    }
+}

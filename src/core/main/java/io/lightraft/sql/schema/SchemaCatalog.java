@@ -1,0 +1,66 @@
+package io.lightraft.sql.schema;
+
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.text.AsciiCase;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One version of the schema of a connection's main database. Names are compared as SQLite does. Thread-safe. */
+public final class SchemaCatalog {
+
+    public static final SchemaCatalog EMPTY = new SchemaCatalog(List.of());
+
+    private static final String OBJECTS =
+            "SELECT type, name, tbl_name, rootpage, coalesce(sql, '') FROM main.sqlite_schema ORDER BY rowid";
+
+    private final List<SchemaObject> objects;
+    private final Map<String, SchemaObject> byName = new HashMap<>();
+    private final Map<Integer, SchemaObject> byRootPage = new HashMap<>();
+
+    private SchemaCatalog(List<SchemaObject> objects) {
+        this.objects = List.copyOf(objects);
+        for (SchemaObject object : objects) {
+            if (object.type() != SchemaObject.Type.TRIGGER) { // triggers have a namespace of their own
+                byName.put(AsciiCase.lower(object.name()), object);
+            }
+            if (object.rootPage() > 0) {
+                byRootPage.put(object.rootPage(), object);
+            }
+        }
+    }
+
+    /** Reads the schema as the connection sees it now. */
+    public static SchemaCatalog read(Connection connection) throws SQLException {
+        return new SchemaCatalog(Queries.list(connection, OBJECTS, SchemaCatalog::object));
+    }
+
+    private static SchemaObject object(ResultSet row) throws SQLException {
+        SchemaObject.Type type = SchemaObject.Type.valueOf(row.getString(1).toUpperCase(Locale.ROOT));
+        return new SchemaObject(type, row.getString(2), row.getString(3), row.getInt(4), row.getString(5));
+    }
+
+    /** Returns all objects in the order of their creation, including SQLite's and Lightraft's own. */
+    public List<SchemaObject> objects() {
+        return objects;
+    }
+
+    public List<SchemaObject> objects(SchemaObject.Type type) {
+        return objects.stream().filter(object -> object.type() == type).toList();
+    }
+
+    /** Returns the table, view or index with that name, or null if there is none. */
+    public @Nullable SchemaObject find(String name) {
+        return byName.get(AsciiCase.lower(name));
+    }
+
+    /** Returns the table or index whose b-tree begins at a page. Null for {@code sqlite_schema} itself. */
+    public @Nullable SchemaObject atRootPage(int page) {
+        return byRootPage.get(page);
+    }
+}
