@@ -145,6 +145,14 @@ public record Rules(int version) {
         return areAtLeast(5);
     }
 
+    /**
+     * Whether the feed evaluates the expressions of unique indexes as SQLite does, with the affinity and collation of
+     * their columns, to find the rows that REPLACE deletes.
+     */
+    public boolean findAllReplacedRows() {
+        return areAtLeast(6);
+    }
+
     /** Whether very large rowids are refused in SQLite's own tables, to which it adds rows that nobody can watch. */
     public boolean limitSystemRowids() {
         return areAtLeast(5);

@@ -5,7 +5,6 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.table.RunningHash;
-import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
@@ -50,7 +49,7 @@ public final class ChangeRecorder implements AutoCloseable {
     public ChangeRecorder(WriteConnection writer, Rules rules, StepBudget budget, boolean records) throws SQLException {
         this.writer = writer;
         enabled = rules.haveChangeFeed();
-        schema = new WatchedSchema(writer);
+        schema = new WatchedSchema(writer, rules);
         capture = new RowCapture(writer, schema, budget, records);
         commands = new FeedCommands(writer, schema);
         log = new ChangeLog(writer);
@@ -91,7 +90,7 @@ public final class ChangeRecorder implements AutoCloseable {
             return;
         }
         schema.refresh();
-        capture.beforeStatement(schema.mentionsReplace() || AsciiCase.contains(sql, "replace"));
+        capture.beforeStatement(schema.mayReplace(sql));
         if (DEFINITIONS.contains(head.verb()) || head.isSchemaTable()) {
             schema.invalidate();
         }

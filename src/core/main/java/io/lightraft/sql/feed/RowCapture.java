@@ -122,6 +122,7 @@ final class RowCapture extends Function {
             for (int index : table.unpredictable) {
                 watch.needsReset |= reported.get(index) == null;
             }
+            watch.needsReset |= event == Event.INSERTING && table.needsUnknownRowid(reported);
             for (WatchedTable.ConflictQuery query : table.conflicts) {
                 List<@Nullable Object> identity = findConflict(query);
                 if (identity != null) {

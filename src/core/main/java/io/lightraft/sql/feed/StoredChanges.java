@@ -1,5 +1,6 @@
 package io.lightraft.sql.feed;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.FeedPragma;
@@ -206,7 +207,7 @@ public final class StoredChanges {
     public <E extends Exception> void readTable(String watchedName, RowHandler<E> handler) throws SQLException, E {
         SQLiteConnection sqlite = connection.unwrap(SQLiteConnection.class);
         try (LiftedLimits limits = new LiftedLimits(sqlite)) {
-            WatchedTable table = WatchedTable.describe(sqlite, watchedName);
+            WatchedTable table = WatchedTable.describe(sqlite, watchedName, Rules.NEWEST);
             if (table == null) {
                 return;
             }

@@ -5,17 +5,23 @@ import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
-/** What SQLite reports about an ordinary table. */
-record TableDefinition(List<Column> columns, List<UniqueIndex> indexes, boolean hasRowid) {
+/**
+ * What SQLite reports about an ordinary table.
+ *
+ * @param generatedFrom the names in the expressions of all generated columns, in lower case
+ */
+record TableDefinition(List<Column> columns, List<UniqueIndex> indexes, boolean hasRowid, Set<String> generatedFrom) {
 
     /**
      * @param nullReplacement the default of a NOT NULL column, which REPLACE stores instead of NULL
@@ -36,7 +42,8 @@ record TableDefinition(List<Column> columns, List<UniqueIndex> indexes, boolean 
     static @Nullable TableDefinition read(SQLiteConnection connection, String table) throws SQLException {
         String quoted = Token.quoted(table);
         String write = "DELETE FROM main." + quoted;
-        if (definitions(connection, "type = 'table' AND rootpage > 0", table).isEmpty()
+        List<String> sql = definitions(connection, "type = 'table' AND rootpage > 0", table);
+        if (sql.isEmpty()
                 || AsciiCase.lower(table).startsWith("sqlite_")
                 || ShadowTables.complaint(connection, write, SqlHead.of(write), new HashSet<>()) != null) {
             return null;
@@ -61,7 +68,24 @@ record TableDefinition(List<Column> columns, List<UniqueIndex> indexes, boolean 
         indexes.sort(Comparator.comparing(UniqueIndex::toString));
         boolean hasRowid = Queries.list(connection, "PRAGMA main.index_info(" + quoted + ")", row -> 1)
                 .isEmpty();
-        return new TableDefinition(columns, indexes, hasRowid);
+        return new TableDefinition(columns, indexes, hasRowid, generatedFrom(sql.get(0)));
+    }
+
+    private static Set<String> generatedFrom(String createTable) {
+        Set<String> names = new HashSet<>();
+        List<Token> tokens = SqlLexer.tokens(createTable);
+        int depth = 0; // of the parentheses after AS
+        for (int i = 1; i < tokens.size(); i++) {
+            Token token = tokens.get(i);
+            if (token.isOther('(') && (depth > 0 || tokens.get(i - 1).isWord("AS"))) {
+                depth++;
+            } else if (depth > 0 && token.isOther(')')) {
+                depth--;
+            } else if (depth > 0) {
+                names.add(AsciiCase.lower(token.text()));
+            }
+        }
+        return names;
     }
 
     private static List<String> definitions(SQLiteConnection connection, String condition, String name)

@@ -1,8 +1,11 @@
 package io.lightraft.sql.feed;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +29,7 @@ final class WatchedSchema {
             + " ORDER BY 3";
 
     private final WriteConnection writer;
+    private final Rules rules;
     /** By id. */
     private final List<Watch> watches = new ArrayList<>();
     /** Those that the current transaction has affected. */
@@ -36,8 +40,9 @@ final class WatchedSchema {
     /** The schemas' versions at the last refresh; null while nothing has changed on this connection. */
     private @Nullable List<Long> versions;
 
-    WatchedSchema(WriteConnection writer) {
+    WatchedSchema(WriteConnection writer, Rules rules) {
         this.writer = writer;
+        this.rules = rules;
     }
 
     /** Reads the watched tables, and creates their triggers. No transaction may be open. */
@@ -56,9 +61,26 @@ final class WatchedSchema {
         return watches.get(id);
     }
 
-    /** Whether a constraint or a trigger may resolve conflicts by REPLACE. */
-    boolean mentionsReplace() {
-        return mentionsReplace;
+    /** Whether a statement, a constraint or a trigger may resolve conflicts by REPLACE. */
+    boolean mayReplace(String statement) {
+        return mentionsReplace || mentionsReplace(statement);
+    }
+
+    private boolean mentionsReplace(String sql) {
+        if (!AsciiCase.contains(sql, "replace")) {
+            return false;
+        }
+        if (!rules.findAllReplacedRows()) {
+            return true;
+        }
+        // A literal or a call of replace() must not cause a reset.
+        List<Token> tokens = SqlLexer.tokens(sql);
+        for (int i = 0; i + 1 < tokens.size(); i++) {
+            if (tokens.get(i).isWord("REPLACE") && !tokens.get(i + 1).isOther('(')) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Notes that the schema or the watched names are being changed. */
@@ -112,7 +134,7 @@ final class WatchedSchema {
         mentionsReplace = false;
         Queries.forEach(writer.connection(), DEFINITIONS, row -> {
             String sql = row.getString(3);
-            mentionsReplace |= AsciiCase.contains(sql, "replace");
+            mentionsReplace |= mentionsReplace(sql);
             if (Set.of("table", "index").contains(row.getString(1))) {
                 definitions.merge(AsciiCase.lower(row.getString(2)), sql, String::concat);
             }
@@ -125,7 +147,7 @@ final class WatchedSchema {
         if (isWatched && before != null && definitions.equals(watch.definitions)) {
             return;
         }
-        WatchedTable now = isWatched ? WatchedTable.describe(writer.connection(), watch.name) : null;
+        WatchedTable now = isWatched ? WatchedTable.describe(writer.connection(), watch.name, rules) : null;
         if (isWatched != watch.isWatched || (before == null) != (now == null)) {
             affect(watch).needsReset = true;
         } else if (before != null && now != null && !before.columnNames().equals(now.columnNames())) {

@@ -1,5 +1,6 @@
 package io.lightraft.sql.feed;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.feed.TableDefinition.Column;
 import io.lightraft.sql.feed.TableDefinition.Term;
 import io.lightraft.sql.feed.TableDefinition.UniqueIndex;
@@ -37,6 +38,9 @@ final class WatchedTable {
     /** With longer column names, the triggers might exceed a connection's length limit. */
     private static final int MAX_NAMES_CHARS = 100_000;
 
+    /** What a BEFORE INSERT trigger sees of a rowid that SQLite has yet to choose. */
+    private static final Long UNKNOWN_ROWID = -1L;
+
     final String name;
     /** The quoted columns of an identity. */
     final List<String> identity = new ArrayList<>();
@@ -51,6 +55,8 @@ final class WatchedTable {
     /** Whether its rows can't be listed, for example because its columns have taken all names of the rowid. */
     final boolean resetsOnly;
 
+    private final Rules rules;
+    private final boolean indexesComputeWithRowid;
     private final List<Column> columns;
     private final List<Integer> identityInRow = new ArrayList<>();
     private final Change.Layout keyLayout;
@@ -61,13 +67,14 @@ final class WatchedTable {
     private final String selectByKey;
 
     /** Returns null if there is no ordinary table of that name. */
-    static @Nullable WatchedTable describe(SQLiteConnection connection, String name) throws SQLException {
+    static @Nullable WatchedTable describe(SQLiteConnection connection, String name, Rules rules) throws SQLException {
         TableDefinition definition = TableDefinition.read(connection, name);
-        return definition == null ? null : new WatchedTable(name, definition);
+        return definition == null ? null : new WatchedTable(name, definition, rules);
     }
 
-    private WatchedTable(String name, TableDefinition definition) {
+    private WatchedTable(String name, TableDefinition definition, Rules rules) {
         this.name = name;
+        this.rules = rules;
         columns = definition.columns();
         List<Column> keyColumns = columns.stream()
                 .filter(column -> column.keyPosition() > 0)
@@ -114,6 +121,22 @@ final class WatchedTable {
             conflicts.add(new ConflictQuery("SELECT " + String.join(", ", identity) + from + hasRowid, List.of(0)));
         }
         definition.indexes().forEach(index -> conflicts.add(conflictQuery(index)));
+        indexesComputeWithRowid = rules.findAllReplacedRows() && rowid != null && computesWith(rowid, definition);
+    }
+
+    /** Whether a unique index has an expression or a generated column whose value may depend on a column. */
+    private boolean computesWith(String column, TableDefinition definition) {
+        boolean generatedFromIt = definition.generatedFrom().contains(AsciiCase.lower(column));
+        return definition.indexes().stream()
+                .flatMap(index -> index.terms().stream())
+                .filter(term -> term.column() == null || term.column().generated())
+                .flatMap(term -> namedIn(term).stream())
+                .anyMatch(named -> named.name().equals(column) || (named.generated() && generatedFromIt));
+    }
+
+    /** Whether the {@link #conflicts} of a new row can't be found, because they depend on the rowid that it will get. */
+    boolean needsUnknownRowid(List<@Nullable Object> reportedValues) {
+        return indexesComputeWithRowid && UNKNOWN_ROWID.equals(reportedValues.get(0));
     }
 
     private @Nullable String freeRowidName() {
@@ -125,12 +148,15 @@ final class WatchedTable {
     }
 
     /** Compares row values, as a long chain of ANDs would exceed SQLite's depth of expressions. */
-    private static String where(UniqueIndex index, Function<Term, String> wanted) {
+    private String where(UniqueIndex index, Function<Term, String> wanted) {
         StringJoiner terms = new StringJoiner(", ", "(", ")");
         StringJoiner values = new StringJoiner(", ", "(", ")");
         for (Term term : index.terms()) {
-            terms.add(term.sql());
-            values.add(wanted.apply(term) + " COLLATE " + Token.quoted(term.collation()));
+            String collate = " COLLATE " + Token.quoted(term.collation());
+            // A COLLATE inside of an expression would decide the comparison, though the index ignores it.
+            boolean overrides = term.column() == null && rules.findAllReplacedRows();
+            terms.add(overrides ? "(" + term.sql() + ")" + collate : term.sql());
+            values.add(wanted.apply(term) + collate);
         }
         return " WHERE " + terms + " = " + values + (index.where() == null ? "" : " AND (" + index.where() + ")");
     }
@@ -141,16 +167,47 @@ final class WatchedTable {
             if (term.column() != null) {
                 return newValue(term.column(), arguments);
             }
-            Set<String> words = SqlLexer.tokens(term.sql()).stream()
-                    .map(token -> AsciiCase.lower(token.text()))
-                    .collect(Collectors.toSet());
-            String row = columns.stream()
-                    .filter(column -> words.contains(AsciiCase.lower(column.name())))
-                    .map(column -> ", " + newValue(column, arguments) + " AS " + Token.quoted(column.name()))
-                    .collect(Collectors.joining());
-            return "(SELECT " + term.sql() + " FROM (SELECT 0" + row + "))";
+            return rules.findAllReplacedRows() ? onTypedRow(term, arguments) : onBareValues(term, arguments);
         });
         return new ConflictQuery("SELECT " + String.join(", ", identity) + from + where, arguments);
+    }
+
+    private List<Column> namedIn(Term term) {
+        Set<String> words = SqlLexer.tokens(term.sql()).stream()
+                .map(token -> AsciiCase.lower(token.text()))
+                .collect(Collectors.toSet());
+        return columns.stream()
+                .filter(column -> words.contains(AsciiCase.lower(column.name())))
+                .toList();
+    }
+
+    /**
+     * Returns the SQL for an expression's value in the new row. That row must compare like one of the table, and CAST
+     * can't give a value an affinity without converting it. So the row is the union of none of the table's rows, which
+     * supplies the collations, and of subqueries that each take the affinity of their last SELECT.
+     */
+    private String onTypedRow(Term term, List<Integer> arguments) {
+        StringBuilder names = new StringBuilder();
+        StringBuilder values = new StringBuilder();
+        for (Column column : namedIn(term)) {
+            String quoted = Token.quoted(column.name());
+            String value = newValue(column, arguments);
+            if (column.nullReplacement() != null) {
+                unpredictable.add(reported.indexOf(quoted)); // only storing a default converts it to the column's type
+            }
+            names.append(", ").append(quoted);
+            values.append(", (SELECT %s UNION ALL SELECT %s%s WHERE 0)".formatted(value, quoted, from));
+        }
+        return "(WITH new_row AS MATERIALIZED (SELECT 0%s%s WHERE 0 UNION ALL SELECT 0%s) SELECT %s FROM new_row)"
+                .formatted(names, from, values, term.sql());
+    }
+
+    /** The same under older rules, where the row's values have no affinity and no collation. */
+    private String onBareValues(Term term, List<Integer> arguments) {
+        String row = namedIn(term).stream()
+                .map(column -> ", " + newValue(column, arguments) + " AS " + Token.quoted(column.name()))
+                .collect(Collectors.joining());
+        return "(SELECT " + term.sql() + " FROM (SELECT 0" + row + "))";
     }
 
     /** Returns the SQL for the value that a column is about to get, and adds it to the arguments. */
