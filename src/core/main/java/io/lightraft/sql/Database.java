@@ -114,7 +114,7 @@ public final class Database implements SqlEngine {
     public void runQueued(Session session, Collection<QueuedStatement> queue, ReadOptions options, ResultSink sink)
             throws IOException {
         commands.checkTrusted();
-        StatementPlan plan = StatementPlan.ofQueue(queue, readers.limits());
+        StatementPlan plan = StatementPlan.ofQueue(LegacyQueues.adapt(queue), readers.limits());
         RequestKey key = session.keyFor(plan.statements().get(0));
         if (key == null) {
             runPlan(session, plan, options, sink);

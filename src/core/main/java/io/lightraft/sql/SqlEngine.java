@@ -91,6 +91,17 @@ public interface SqlEngine {
      */
     Description describe(Session session, ParsedStatement statement, ReadOptions options) throws IOException;
 
+    /**
+     * For programs that were compiled before the parameter's class moved.
+     *
+     * @deprecated use {@link #describe(Session, Statement, ReadOptions)}
+     */
+    @Deprecated
+    default Description describe(Session session, io.lightraft.sql.ParsedStatement statement, ReadOptions options)
+            throws IOException {
+        return describe(session, statement.current(), options);
+    }
+
     /** Rolls back the session's open transaction, if any. Must also be called when a session is no longer used. */
     void close(Session session);
 
@@ -108,11 +119,33 @@ public interface SqlEngine {
         execute(session, new ParsedRequest(strings), options, sink);
     }
 
+    /**
+     * For programs that were compiled before the parameter's class moved.
+     *
+     * @deprecated use {@link #execute(Session, List, WriteOptions, ResultSink)}
+     */
+    @Deprecated
+    default void execute(Session session, io.lightraft.sql.ParsedRequest request, WriteOptions options, ResultSink sink)
+            throws IOException {
+        execute(session, request.current(), options, sink);
+    }
+
     /** Runs read-only statements, all in one snapshot. A statement that would write fails. */
     void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink) throws IOException;
 
     default void query(Session session, List<Statement> strings, ReadOptions options, ResultSink sink)
             throws IOException {
         query(session, new ParsedRequest(strings), options, sink);
+    }
+
+    /**
+     * For programs that were compiled before the parameter's class moved.
+     *
+     * @deprecated use {@link #query(Session, List, ReadOptions, ResultSink)}
+     */
+    @Deprecated
+    default void query(Session session, io.lightraft.sql.ParsedRequest request, ReadOptions options, ResultSink sink)
+            throws IOException {
+        query(session, request.current(), options, sink);
     }
 }
