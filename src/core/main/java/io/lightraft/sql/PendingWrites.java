@@ -2,23 +2,21 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReadPoint.Pending;
+import io.lightraft.sql.analysis.CommandWrites;
+import io.lightraft.sql.analysis.StatementAnalyzer;
+import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
-import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.table.CommandParts;
-import io.lightraft.sql.text.ChangedNames;
-import io.lightraft.sql.text.NameDependencies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -29,84 +27,77 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * answer, that is the same before and after them, so the read is linearizable without waiting. Thread-safe.
  */
 final class PendingWrites {
-    private static final String DEFINITIONS =
-            "SELECT type, tbl_name, sql FROM main.sqlite_schema WHERE sql IS NOT NULL";
 
     /** A write is decoded as a whole, in memory that the apply worker may need. A transaction is read bit by bit. */
     private static final int MAX_PARTS_OF_WRITE = 8;
 
     private final ReaderPool readers;
+    private final StatementAnalyzer analyzer;
 
-    /** What each entry changes, by index. Guarded by this, like the following fields. */
-    private final NavigableMap<Long, ChangedNames> changesByEntry = new TreeMap<>();
+    /** What each entry writes, by index, in the schema of {@link #knownGeneration}. Both are guarded by this. */
+    private final NavigableMap<Long, CommandWrites> writesByEntry = new TreeMap<>();
 
-    private NameDependencies schema = new NameDependencies();
-    private int schemaGeneration = -1;
+    private int knownGeneration;
 
     PendingWrites(ReaderPool readers) {
         this.readers = readers;
+        analyzer = readers.analyzer();
     }
 
     boolean mayAffect(RequestContext call, ReadPoint point, List<ParsedStatement> statements) throws IOException {
         if (point.pending().isEmpty()) {
             return false;
         }
-        int generation = readers.generation(); // before the snapshot is taken, so that it is never too new
-        Predicate<String> affected = readers.read(call, reader -> affectedBy(point.pending(), reader, generation));
-        return statements.stream().anyMatch(statement -> switch (statement.kind()) {
-            case READ ->
-                !Set.of("SELECT", "VALUES").contains(statement.text().head().verb())
-                        || affected.test(statement.statement().sql());
-            case LOCAL_READ -> true;
-            case NOTHING, SETTING, REFUSED, WRITE, TEMPORARY, CONTROL, CHANGES ->
-                false; // they don't read the file here
-        });
+        int generation = readers.generation();
+        TableSet written = readers.read(call, reader -> writtenBy(point.pending(), reader, generation));
+        return statements.stream()
+                .filter(PendingWrites::readsTheFile)
+                .anyMatch(statement -> written.isAll()
+                        || analyzer.analyze(generation, Settings.NONE, statement.text())
+                                .reads()
+                                .intersects(written));
     }
 
-    private synchronized Predicate<String> affectedBy(List<Pending> pending, ReadConnection reader, int generation)
-            throws SQLException {
-        if (generation != schemaGeneration) {
-            schema = readSchema(reader);
-            schemaGeneration = generation;
+    private static boolean readsTheFile(ParsedStatement statement) {
+        return switch (statement.kind()) {
+            case READ, LOCAL_READ -> true;
+            case NOTHING, SETTING, REFUSED, WRITE, TEMPORARY, CONTROL, CHANGES -> false;
+        };
+    }
+
+    /** @param reader has the parts of long commands */
+    private synchronized TableSet writtenBy(List<Pending> pending, ReadConnection reader, int generation) {
+        if (generation != knownGeneration) {
+            writesByEntry.clear();
+            knownGeneration = generation;
         }
-        changesByEntry.headMap(pending.get(0).index()).clear();
-        ChangedNames all = new ChangedNames();
+        writesByEntry.headMap(pending.get(0).index()).clear();
+        CommandWrites all = new CommandWrites(analyzer, generation);
         for (Pending entry : pending) {
-            ChangedNames changes = changesByEntry.get(entry.index());
-            if (changes == null) {
-                changes = changes(entry.command(), reader);
-                changesByEntry.put(entry.index(), changes);
+            all.add(writesByEntry.computeIfAbsent(entry.index(), index -> writes(entry.command(), reader, generation)));
+            if (all.tables().isAll()) {
+                break;
             }
-            all.addAll(changes);
         }
-        return schema.affectedBy(all);
+        return all.tables();
     }
 
-    private static NameDependencies readSchema(ReadConnection reader) throws SQLException {
-        NameDependencies read = new NameDependencies();
-        Queries.forEach(
-                reader.connection, DEFINITIONS, row -> read.add(row.getString(1), row.getString(2), row.getString(3)));
-        return read;
-    }
-
-    private static ChangedNames changes(@Nullable ByteBuffer encoded, ReadConnection reader) {
-        ChangedNames changes = new ChangedNames();
+    private CommandWrites writes(@Nullable ByteBuffer encoded, ReadConnection reader, int generation) {
+        CommandWrites writes = new CommandWrites(analyzer, generation);
         try {
             Command command = encoded == null ? null : CommandCodec.decode(encoded.duplicate());
             if (command instanceof Command.Assembled whole) {
                 command = assemble(whole, SqliteConnections.jdbc(reader.connection));
             }
-            if (command instanceof Command.Write
-                    || command instanceof Command.Transaction
-                    || command instanceof Command.Import) {
-                command.forEachStatement(statement -> changes.add(statement.sql()));
-            } else if (!(command instanceof Command.Part || command instanceof Command.HashContent)) {
-                changes.addEverything();
+            if (command == null) {
+                writes.addEverything();
+            } else {
+                writes.add(command);
             }
         } catch (IllegalArgumentException | DataAccessException | IOException e) {
-            changes.addEverything(); // a newer release wrote it, or its parts are not in this snapshot
+            writes.addEverything(); // a newer release wrote it, or its parts are not in this snapshot
         }
-        return changes;
+        return writes;
     }
 
     /** Returns null for a command that is too large to look at. */

@@ -4,6 +4,7 @@ import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
@@ -113,6 +114,10 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     /** Returns how many queries are still running after their end, because SQLite can't interrupt them. */
     public int stuckQueries() {
         return stuck.count();
+    }
+
+    StatementAnalyzer analyzer() {
+        return machine.analyzer();
     }
 
     /** Returns a number that changes whenever the schema may have changed. */

@@ -53,6 +53,8 @@ public final class StatementAnalyzer implements FileUser, AutoCloseable {
     private @Nullable AnalysisConnection connection;
 
     private AnalyzedSchema lastRead = new AnalyzedSchema(SchemaCatalog.EMPTY);
+    private @Nullable Generation lastReadFor;
+    private long lastReadVersion;
     private boolean suspended;
 
     public StatementAnalyzer(Path file, Supplier<ClusterLimits> limits) {
@@ -116,7 +118,12 @@ public final class StatementAnalyzer implements FileUser, AutoCloseable {
         }
         try {
             AnalysisConnection open = connection();
-            lastRead = new AnalyzedSchema(open.readCatalog());
+            long version = open.schemaVersion();
+            if (generation != lastReadFor || version != lastReadVersion) {
+                lastRead = new AnalyzedSchema(open.readCatalog());
+                lastReadFor = generation;
+                lastReadVersion = version;
+            }
             if (hasSchemaOf(open, generation)) {
                 generation.schema = lastRead;
             }

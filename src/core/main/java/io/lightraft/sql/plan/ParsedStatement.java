@@ -25,7 +25,6 @@ public record ParsedStatement(Statement statement, SqlText text) {
             "PRAGMA changes can't run inside a transaction, or share a snapshot with other statements. Send it by itself";
 
     private static final String PRAGMA = "PRAGMA ";
-    private static final SqlTexts TEXTS = new SqlTexts();
 
     /** Creates a statement without parameter values. */
     public static ParsedStatement of(SqlText text) {
@@ -38,7 +37,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
      * @throws ReplicaException.Rejected if the string has parameter values and more than one statement
      */
     public static List<ParsedStatement> parse(Statement given) {
-        List<SqlText> texts = TEXTS.statements(given.sql());
+        List<SqlText> texts = SqlTexts.statements(given.sql());
         boolean hasValues = !given.positional().isEmpty() || !given.named().isEmpty();
         if (texts.size() > 1 && hasValues) {
             throw new ReplicaException.Rejected("parameters were given for a string of " + texts.size()

@@ -2,6 +2,8 @@ package io.lightraft.sql.schema;
 
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** One version of the schema of a connection's main database. Names are compared as SQLite does. Thread-safe. */
@@ -57,6 +60,32 @@ public final class SchemaCatalog {
     /** Returns the table, view or index with that name, or null if there is none. */
     public @Nullable SchemaObject find(String name) {
         return byName.get(AsciiCase.lower(name));
+    }
+
+    /**
+     * Whether a write to a table may change others: it is virtual, or has triggers, or a foreign key with an action
+     * refers to it. The table need not exist yet.
+     */
+    public boolean mayPassOnWrites(String table) {
+        String name = AsciiCase.lower(table);
+        for (SchemaObject object : objects) {
+            boolean runsCode = object.type() == SchemaObject.Type.TRIGGER || object.isVirtualTable();
+            if (runsCode ? AsciiCase.lower(object.table()).equals(name) : mayCascadeFrom(name, object.sql())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean mayCascadeFrom(String parent, String definition) {
+        if (!AsciiCase.contains(definition, "references")) {
+            return false;
+        }
+        List<Token> tokens = SqlLexer.tokens(definition);
+        return tokens.stream().anyMatch(token -> token.isWord("CASCADE") || token.isWord("SET"))
+                && IntStream.range(1, tokens.size())
+                        .filter(at -> tokens.get(at - 1).isWord("REFERENCES"))
+                        .anyMatch(at -> AsciiCase.lower(tokens.get(at).text()).equals(parent));
     }
 
     /** Returns the table or index whose b-tree begins at a page. Null for {@code sqlite_schema} itself. */

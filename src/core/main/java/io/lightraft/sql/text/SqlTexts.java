@@ -1,22 +1,24 @@
 package io.lightraft.sql.text;
 
 import java.util.List;
-import org.springframework.util.ConcurrentLruCache;
 
-/** A cache of parsed SQL texts: clients send the same few a million times. Thread-safe. */
+/** The process's cache of parsed SQL texts: clients send the same few a million times. Thread-safe. */
 public final class SqlTexts {
 
-    private static final int MAX_KNOWN = 500;
+    private static final TextCache<List<SqlText>> KNOWN = new TextCache<>();
 
-    /** The longest text that is cached. Longer ones contain literal values, and are rarely sent twice. */
-    private static final int MAX_KNOWN_CHARS = 4_000;
-
-    private final ConcurrentLruCache<String, List<SqlText>> known =
-            new ConcurrentLruCache<>(MAX_KNOWN, SqlTexts::parse);
+    private SqlTexts() {}
 
     /** Returns the statements in a client's SQL string. The list is empty if there is nothing to run. */
-    public List<SqlText> statements(String text) {
-        return text.length() <= MAX_KNOWN_CHARS ? known.get(text) : parse(text);
+    public static List<SqlText> statements(String text) {
+        List<SqlText> known = KNOWN.get(text);
+        return known != null ? known : KNOWN.put(text, parse(text));
+    }
+
+    /** Returns a statement that was split from its client's string before, such as one in a command. */
+    public static SqlText one(String sql) {
+        List<SqlText> texts = TextCache.accepts(sql) ? statements(sql) : List.of();
+        return texts.size() == 1 ? texts.get(0) : SqlText.parse(sql);
     }
 
     private static List<SqlText> parse(String text) {

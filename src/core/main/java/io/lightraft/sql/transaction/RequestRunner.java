@@ -10,7 +10,6 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.rowid.TransactionRowids;
 import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.SqlText;
@@ -39,8 +38,6 @@ import org.slf4j.LoggerFactory;
 final class RequestRunner {
 
     private static final Logger log = LoggerFactory.getLogger(RequestRunner.class);
-
-    private static final SqlTexts TEXTS = new SqlTexts();
 
     /** How long a request may keep the shared writer, and with it the apply worker. After that it takes the lock. */
     private static final Duration MAX_SHARED_WORK = Duration.ofMillis(200);
@@ -167,8 +164,7 @@ final class RequestRunner {
     }
 
     private static SqlText parse(Statement statement) {
-        List<SqlText> texts = StatementCache.accepts(statement.sql()) ? TEXTS.statements(statement.sql()) : List.of();
-        return texts.size() == 1 ? texts.get(0) : SqlText.parse(statement.sql());
+        return SqlTexts.one(statement.sql());
     }
 
     /**

@@ -7,27 +7,27 @@ import org.junit.jupiter.api.Test;
 
 class SqlTextsTests {
 
-    private final SqlTexts texts = new SqlTexts();
-
     @Test
     void tellsWhatEachStatementOfATextIs() {
-        assertThat(texts.statements("INSERT INTO t VALUES(1); -- one\nSELECT 2;"))
+        assertThat(SqlTexts.statements("INSERT INTO t VALUES(1); -- one\nSELECT 2;"))
                 .extracting(SqlText::kind)
                 .containsExactly(Kind.WRITE, Kind.READ);
-        assertThat(texts.statements(" ;; -- nothing")).isEmpty();
+        assertThat(SqlTexts.statements(" ;; -- nothing")).isEmpty();
     }
 
     @Test
     void readsATextOnceThatIsSentAgain() {
         String sql = "SELECT 1";
 
-        assertThat(texts.statements(new String(sql))).isSameAs(texts.statements(sql));
+        assertThat(SqlTexts.statements(new String(sql))).isSameAs(SqlTexts.statements(sql));
     }
 
     @Test
     void keepsNoTextThatIsLong() {
-        String sql = "SELECT '" + "x".repeat(10_000) + "'";
+        String sql = "SELECT '" + "x".repeat(TextCache.MAX_TEXT_CHARS) + "'";
 
-        assertThat(texts.statements(sql)).isNotSameAs(texts.statements(sql)).isEqualTo(texts.statements(sql));
+        assertThat(SqlTexts.statements(sql))
+                .isNotSameAs(SqlTexts.statements(sql))
+                .isEqualTo(SqlTexts.statements(sql));
     }
 }

@@ -1,0 +1,135 @@
+package io.lightraft.sql.analysis;
+
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.ImportStep;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlTexts;
+import io.lightraft.sql.text.TextCache;
+import io.lightraft.sql.text.Token;
+
+/**
+ * Collects the tables that some commands may write, judging by the schema before them. A command that changes the
+ * schema therefore writes every table, except for the slow ones that only add to it: a new index or a new table. Not
+ * thread-safe.
+ */
+public final class CommandWrites {
+
+    /** The settings with which a write reaches the most tables. A transaction may change its own midway. */
+    private static final Settings WIDEST =
+            Settings.NONE.with(Setting.FOREIGN_KEYS, true).with(Setting.RECURSIVE_TRIGGERS, true);
+
+    /** How many new statements are compiled. With more, that could take as long as waiting for them to be applied. */
+    private static final int MAX_COMPILED = 200;
+
+    private final StatementAnalyzer analyzer;
+    private final int generation;
+    private TableSet written = TableSet.NONE;
+
+    /** Tables that get a unique index, after which a REPLACE may delete from them, and so write to others. */
+    private TableSet newlyUnique = TableSet.NONE;
+
+    private int compiled;
+
+    public CommandWrites(StatementAnalyzer analyzer, int generation) {
+        this.analyzer = analyzer;
+        this.generation = generation;
+    }
+
+    public TableSet tables() {
+        return written.intersects(newlyUnique) ? TableSet.ALL : written;
+    }
+
+    public void add(CommandWrites other) {
+        written = written.union(other.written);
+        newlyUnique = newlyUnique.union(other.newlyUnique);
+    }
+
+    public void addEverything() {
+        written = TableSet.ALL;
+    }
+
+    public void add(Command command) {
+        if (command instanceof Command.Write || command instanceof Command.Transaction) {
+            command.forEachStatement(statement -> add(statement.sql()));
+        } else if (command instanceof Command.Import rows) {
+            rows.steps().forEach(this::add);
+        } else if (!(command instanceof Command.Part || command instanceof Command.HashContent)) {
+            addEverything();
+        }
+    }
+
+    /** An import's INSERT can't be compiled here, as its rows are attached only while it is applied. */
+    private void add(ImportStep step) {
+        if (step.kind() == ImportStep.Kind.STATEMENT) {
+            add(step.sql());
+        } else if (step.kind() == ImportStep.Kind.INSERT) {
+            addIfIsolated(SqlHead.of(step.sql()));
+        }
+    }
+
+    private void add(String sql) {
+        if (written.isAll() || !TextCache.accepts(sql)) {
+            addEverything();
+            return;
+        }
+        SqlText text = SqlTexts.one(sql);
+        if (text.kind() == SqlText.Kind.WRITE && creates("TABLE", sql)) {
+            addIfIsolated(text.head());
+            return;
+        }
+        if (creates("UNIQUE", sql)) {
+            addUniqueIndex(sql);
+        }
+        written = written.union(writes(text));
+    }
+
+    /** Whether a statement begins with CREATE and the given keyword. */
+    private static boolean creates(String keyword, String sql) {
+        SqlLexer lexer = new SqlLexer(sql);
+        Token first = lexer.next();
+        Token second = lexer.next();
+        return first != null && first.isWord("CREATE") && second != null && second.isWord(keyword);
+    }
+
+    private TableSet writes(SqlText text) {
+        StatementAnalysis known = analyzer.cached(generation, WIDEST, text);
+        if (known != null) {
+            return known.writes();
+        }
+        if (text.kind() == SqlText.Kind.READ) {
+            return TableSet.NONE;
+        }
+        return ++compiled > MAX_COMPILED
+                ? TableSet.ALL
+                : analyzer.analyze(generation, WIDEST, text).writes();
+    }
+
+    /** Adds a table that may not exist yet, or everything if a write to it can spread. */
+    private void addIfIsolated(SqlHead head) {
+        String table = head.table();
+        if (table == null || catalog().mayPassOnWrites(table)) {
+            addEverything();
+        } else {
+            written = written.union(TableSet.of(table, "sqlite_sequence"));
+        }
+    }
+
+    private void addUniqueIndex(String sql) {
+        SqlLexer.tokens(sql).stream()
+                .dropWhile(token -> !token.isWord("ON"))
+                .skip(1)
+                .limit(1)
+                .map(Token::text)
+                .filter(catalog()::mayPassOnWrites)
+                .forEach(table -> newlyUnique = newlyUnique.union(TableSet.of(table)));
+    }
+
+    private SchemaCatalog catalog() {
+        return analyzer.schema().catalog();
+    }
+}

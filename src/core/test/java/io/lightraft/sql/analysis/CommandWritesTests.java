@@ -1,0 +1,139 @@
+package io.lightraft.sql.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.sql.apply.Log;
+import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.ImportStep;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.text.SqlTexts;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CommandWritesTests {
+
+    private static SqliteStateMachine machine;
+
+    @BeforeAll
+    static void open(@TempDir Path directory) {
+        machine = SqliteStateMachine.open(directory.resolve("db"), ClusterLimits.DEFAULT);
+        machine.apply(List.of(new Log(0)
+                .entry(
+                        "CREATE TABLE parent(id INTEGER PRIMARY KEY, a)",
+                        "CREATE TABLE child(p REFERENCES \"Parent\" ON DELETE CASCADE)",
+                        "CREATE TABLE orphan(p REFERENCES parent ON UPDATE SET NULL)",
+                        "CREATE TABLE guard(p REFERENCES parent)",
+                        "CREATE TABLE early(p REFERENCES late ON DELETE CASCADE)",
+                        "CREATE TABLE other(id INTEGER PRIMARY KEY AUTOINCREMENT, a)",
+                        "CREATE TABLE Ärger(a)",
+                        "CREATE TRIGGER a AFTER DELETE ON child BEGIN INSERT INTO Ärger SELECT 1 FROM other; END",
+                        "CREATE INDEX known ON parent(a)",
+                        "CREATE VIEW v AS SELECT * FROM Ärger",
+                        "CREATE VIEW one AS SELECT 1",
+                        "CREATE VIEW tables AS SELECT * FROM sqlite_schema",
+                        "CREATE VIRTUAL TABLE search USING fts5(a, content='other')",
+                        "CREATE VIRTUAL TABLE words USING fts5vocab(search, row)")));
+    }
+
+    @AfterAll
+    static void close() {
+        machine.close();
+    }
+
+    private static TableSet writes(Command... commands) {
+        CommandWrites all =
+                new CommandWrites(machine.analyzer(), machine.writeGate().generation());
+        for (Command command : commands) {
+            CommandWrites one =
+                    new CommandWrites(machine.analyzer(), machine.writeGate().generation());
+            one.add(command);
+            all.add(one);
+        }
+        return all.tables();
+    }
+
+    private static Command write(String sql) {
+        return new Command.Write(List.of(Statement.of(sql)), Command.Mode.EACH);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            true  | DELETE FROM main.parent                         | SELECT * FROM [PARENT]
+            true  | DELETE FROM parent                              | SELECT * FROM 'child'
+            true  | UPDATE OR REPLACE parent SET id = 1             | SELECT 1 IN orphan
+            true  | DROP TABLE parent                               | SELECT * FROM v
+            true  | DROP VIEW one                                   | SELECT * FROM one
+            false | DELETE FROM parent                              | SELECT * FROM guard, other
+            false | WITH x AS (SELECT 1 FROM v) DELETE FROM other   | SELECT * FROM v
+            true  | UPDATE other SET a = 1                          | SELECT * FROM search
+            true  | INSERT INTO search VALUES(1)                    | SELECT * FROM words
+            true  | INSERT INTO search VALUES(1)                    | SELECT * FROM search_data
+            true  | CREATE VIRTUAL TABLE r USING rtree(id, a, b)    | SELECT * FROM r_node
+            false | CREATE UNIQUE INDEX i ON parent(a)              | SELECT * FROM parent, child
+            true  | CREATE INDEX i ON parent(a)                     | SELECT * FROM parent INDEXED BY i
+            true  | DROP INDEX known                                | SELECT * FROM parent INDEXED BY known
+            true  | CREATE INDEX i ON parent(a)                     | SELECT * FROM tables
+            true  | CREATE TABLE IF NOT EXISTS fresh AS SELECT 1    | SELECT * FROM fresh
+            false | CREATE TABLE fresh AS SELECT * FROM parent      | SELECT * FROM parent
+            true  | ALTER TABLE other RENAME TO fresh               | SELECT * FROM fresh
+            true  | INSERT INTO other(a) VALUES(1)                  | SELECT * FROM sqlite_sequence
+            true  | ANALYZE                                         | SELECT * FROM sqlite_stat1
+            false | ANALYZE                                         | SELECT * FROM parent
+            true  | PRAGMA user_version = 1                         | SELECT * FROM pragma_user_version
+            false | PRAGMA foreign_keys = 0                         | SELECT * FROM parent
+            true  | INSERT INTO sqlite_master VALUES(1, 2, 3, 4, 5) | SELECT * FROM parent
+            false | CREATE INDEX i ON parent(a); REPLACE INTO parent(a) VALUES(1)         | SELECT * FROM other
+            true  | CREATE UNIQUE INDEX i ON parent(a); REPLACE INTO parent(a) VALUES(1)  | SELECT * FROM child
+            false | CREATE UNIQUE INDEX i ON other(a); REPLACE INTO other(a) VALUES(1)    | SELECT * FROM child
+            true  | CREATE TABLE late(id PRIMARY KEY REFERENCES other ON DELETE CASCADE); DELETE FROM other | SELECT * FROM early
+            true  | CREATE TRIGGER b DELETE ON other BEGIN DELETE FROM child; END; DELETE FROM other        | SELECT * FROM v
+            """)
+    void tellWhetherEntriesCanAffectAQuery(boolean affects, String entries, String query) {
+        TableSet written = writes(SqlTexts.statements(entries).stream()
+                .map(text -> write(text.sql()))
+                .toArray(Command[]::new));
+        TableSet read = machine.analyzer()
+                .analyze(machine.writeGate().generation(), Settings.NONE, SqlTexts.one(query))
+                .reads();
+
+        assertThat(read.intersects(written)).isEqualTo(affects);
+    }
+
+    @Test
+    void anImportWritesOnlyItsTableUnlessThatPassesWritesOn() {
+        assertThat(writes(importInto("other"))).hasToString("[other, sqlite_sequence]");
+        assertThat(writes(importInto("fresh", "CREATE TABLE fresh(a)"))).hasToString("[fresh, sqlite_sequence]");
+        assertThat(Stream.of("parent", "child", "search").map(table -> writes(importInto(table))))
+                .containsOnly(TableSet.ALL);
+    }
+
+    private static Command importInto(String table, String... before) {
+        ImportStep insert = new ImportStep(
+                ImportStep.Kind.INSERT, "REPLACE INTO main." + table + " SELECT * FROM " + ImportStep.ROWS, 1, 1);
+        List<ImportStep> steps = Stream.concat(
+                        Stream.of(before).map(sql -> new ImportStep(ImportStep.Kind.STATEMENT, sql)), Stream.of(insert))
+                .toList();
+        return new Command.Import(Settings.NONE, 0, steps, InputStream::nullInputStream);
+    }
+
+    @Test
+    void aCommandWithVeryManyDifferentStatementsWritesEveryTable() {
+        List<Statement> statements = IntStream.range(0, 1_000)
+                .mapToObj(number -> Statement.of("DELETE FROM other WHERE id = " + number))
+                .toList();
+
+        assertThat(writes(new Command.Write(statements, Command.Mode.EACH))).isEqualTo(TableSet.ALL);
+    }
+}
