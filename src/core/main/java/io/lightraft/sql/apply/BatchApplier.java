@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ final class BatchApplier {
             "SELECT count(*) FROM sqlite_temp_schema WHERE name NOT GLOB '_lightraft*'";
 
     final RunningEntry running = new RunningEntry();
+    volatile BiConsumer<CommittedEntry, Command> beforeEachCommand = (entry, command) -> {};
 
     private final OpenDatabase database;
     private final EntryRunner entries;
@@ -81,6 +83,9 @@ final class BatchApplier {
             }
             applying = entry.index();
             DecodedEntry work = entries.work(entry);
+            if (work.command() != null) {
+                beforeEachCommand.accept(entry, work.command());
+            }
             boolean alone = needsOwnTransaction(work);
             if (alone || !together.isEmpty() && !settings(together.get(0)).equals(settings(work))) {
                 apply(together, results);

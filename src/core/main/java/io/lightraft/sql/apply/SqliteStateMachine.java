@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.locks.Lock;
+import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +132,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     /** Sets who is told of each row that an entry writes; see {@code WriteConnection.onRowWritten}. */
     public void onRowWritten(ObjLongConsumer<String> listener) {
         database.onRowWritten(listener);
+    }
+
+    /** Sets who is told of each command before it is applied. It must return at once. */
+    public void beforeEachCommand(BiConsumer<CommittedEntry, Command> listener) {
+        applier.beforeEachCommand = listener;
     }
 
     /** Sets what to run when readers can see new entries or a new file. It must return at once. */

@@ -63,7 +63,7 @@ public final class ClientTransaction {
 
     private final TransactionEnvironment environment;
     private final SessionValues session;
-    private volatile UUID name = UUID.randomUUID();
+    private volatile UUID name = newName();
     private long sequence;
     private final Supplier<String> client;
     private boolean concurrent;
@@ -267,6 +267,13 @@ public final class ClientTransaction {
         }
     }
 
+    /** Begins with the time, so that the keys of successive COMMITs share a page of their table. */
+    private static UUID newName() {
+        UUID random = UUID.randomUUID();
+        long time = System.currentTimeMillis() << Short.SIZE;
+        return new UUID(time | (random.getMostSignificantBits() >>> 48), random.getLeastSignificantBits());
+    }
+
     private TransactionRequest closing() {
         return new TransactionRequest(name, 0, Kind.CLOSE, Command.Write.EMPTY, CLOSE_TIMEOUT, Duration.ZERO);
     }
@@ -333,7 +340,7 @@ public final class ClientTransaction {
                     silent.add(leader);
                 }
             }
-            name = UUID.randomUUID(); // the request that was sent may still begin there under the old name
+            name = newName(); // the request that was sent may still begin there under the old name
             host = null;
             if (remaining(end) == 0) {
                 throw new ReplicaException.NoLeader(

@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
+import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -12,11 +13,12 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.rowid.RowidInserts;
 import io.lightraft.sql.rowid.TransactionRowids;
-import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlText;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * reading   on its own connection, in one snapshot
  * locked    on its own connection, with the write lock
- * parked    without a connection; the {@link SharedWriter} resumes it for each request
+ * parked    without a connection; the {@link SharedWriter} resumes it for each request that needs its writes
  * </pre>
  *
  * Statements come one at a time. Any thread may call {@link #close}, and the next statement then fails with its reason.
@@ -53,8 +55,8 @@ final class LiveTransaction {
     private volatile @Nullable Transcript transcript;
 
     private volatile @Nullable TransactionConnection connection;
-    /** The connection that is checking the transcript, if any. */
-    private volatile @Nullable TransactionConnection checker;
+    /** A second connection, while it checks the transcript or runs a read of a parked transaction. */
+    private volatile @Nullable TransactionConnection borrowed;
 
     private volatile @Nullable WriteLock<List<StatementResult>> lock;
     private volatile long term;
@@ -144,7 +146,7 @@ final class LiveTransaction {
     private @Nullable Conflict moveToPresent(Transcript known) throws SQLException, TransactionEndedException {
         TransactionConnection fresh = connections.begin(known.session, true);
         TransactionConnection unused = fresh;
-        checker = fresh;
+        borrowed = fresh;
         try {
             Conflict conflict = known.replay(fresh, -1);
             if (conflict == null) {
@@ -154,7 +156,7 @@ final class LiveTransaction {
             return conflict;
         } finally {
             synchronized (this) {
-                checker = null;
+                borrowed = null;
             }
             if (unused != null) {
                 connections.release(unused);
@@ -191,14 +193,38 @@ final class LiveTransaction {
     }
 
     /** Runs a read on the transaction's own connection. */
-    StatementResult read(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
-        return run(known -> ran(known, known.read(own(known), statement)));
+    StatementResult read(Statement statement, SqlText text)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        return run(known -> ran(known, known.read(own(known), statement, text)));
     }
 
     /** Runs a write, a setting or a savepoint statement on the transaction's own connection. */
-    StatementResult write(Statement statement, SqlHead head)
+    StatementResult write(Statement statement, SqlText text)
             throws SQLException, TransactionLost, TransactionEndedException {
-        return run(known -> ran(known, known.write(own(known), statement, head, lock != null)));
+        return run(known -> ran(known, known.write(own(known), statement, text, lock != null)));
+    }
+
+    /** Runs a read of a parked transaction on a borrowed connection. Returns null if it needs a replay instead. */
+    @Nullable
+    StatementResult readWithoutReplay(Statement statement, SqlText text, Duration maxWork)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        TableSet inputs = transcript().unchangedInputs(text, connections.settings(session()));
+        if (inputs == null) {
+            return null;
+        }
+        return run(known -> {
+            TransactionConnection reader = connections.begin(known.session, false);
+            borrowed = reader;
+            try {
+                reader.stopWhen(new WorkLimit(maxWork));
+                return known.readCommitted(reader, statement, text, inputs);
+            } finally {
+                synchronized (this) {
+                    borrowed = null;
+                }
+                connections.release(reader);
+            }
+        });
     }
 
     private StatementResult ran(Transcript known, StatementResult result) throws TransactionEndedException {
@@ -280,7 +306,7 @@ final class LiveTransaction {
 
     /** Interrupts under the monitor, as a connection may belong to another transaction once it is released. */
     private synchronized void interrupt() {
-        Stream.of(connection, checker).filter(Objects::nonNull).forEach(TransactionConnection::interrupt);
+        Stream.of(connection, borrowed).filter(Objects::nonNull).forEach(TransactionConnection::interrupt);
     }
 
     private boolean releaseUnlessBusy(int waitMillis) {
@@ -306,11 +332,12 @@ final class LiveTransaction {
         return endReason;
     }
 
-    private interface Action<T> {
+    private interface Action<T extends @Nullable Object> {
         T run(Transcript known) throws SQLException, TransactionLost, TransactionEndedException;
     }
 
-    private <T> T run(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
+    private <T extends @Nullable Object> T run(Action<T> action)
+            throws SQLException, TransactionLost, TransactionEndedException {
         try {
             return guarded(action);
         } finally {
@@ -318,7 +345,8 @@ final class LiveTransaction {
         }
     }
 
-    private <T> T guarded(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
+    private <T extends @Nullable Object> T guarded(Action<T> action)
+            throws SQLException, TransactionLost, TransactionEndedException {
         guard.lock();
         try {
             Transcript known = transcript;

@@ -185,7 +185,7 @@ final class RequestRunner {
                 : kept || text.kind() == Kind.WRITE || text.kind() == Kind.TEMPORARY;
         if (live.lock() == null && (writes || live.isParked())) {
             if (concurrent && !kept && !statements.needsLock && canShare(statement, text, live.transcript())) {
-                runShared(statements, deadline);
+                runWithoutLock(statements, text, deadline);
                 return;
             }
             StatementResult.Failed failure = takeLock(Locking.WAIT, deadline);
@@ -198,10 +198,10 @@ final class RequestRunner {
         if (text.control().isBegin()) {
             statements.answer(StatementResult.NOTHING);
         } else if (isControl(text)) {
-            statements.answer(withoutCounts(live.write(statement, text.head())));
+            statements.answer(withoutCounts(live.write(statement, text)));
             fresh = live.lock() != null; // it may not have taken the snapshot, so the next statement waits again
         } else {
-            statements.answer(writes ? live.write(statement, text.head()) : live.read(statement));
+            statements.answer(writes ? live.write(statement, text) : live.read(statement, text));
         }
     }
 
@@ -223,6 +223,26 @@ final class RequestRunner {
                 && transcript.isRepeatable()
                 && !transcript.isExpensive()
                 && !Transcript.isLarge(statement);
+    }
+
+    /** Runs the next statement of a concurrent transaction, unless it turns out to need the write lock. */
+    private void runWithoutLock(Statements statements, SqlText text, Deadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        try {
+            StatementResult result = live.isParked() && text.kind() == Kind.READ
+                    ? live.readWithoutReplay(statements.next(), text, MAX_SHARED_WORK)
+                    : null;
+            if (result != null) {
+                statements.answer(result);
+            } else {
+                runShared(statements, deadline);
+            }
+        } catch (SQLException e) {
+            if (!SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
+                throw e;
+            }
+            statements.needsLock = true; // it is heavy
+        }
     }
 
     private void runShared(Statements statements, Deadline deadline)
@@ -247,11 +267,6 @@ final class RequestRunner {
             leader.writer()
                     .run(live, (connection, transcript) -> runShared(statements, connection, transcript), deadline);
             live.checkSize();
-        } catch (SQLException e) {
-            if (!SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
-                throw e;
-            }
-            statements.needsLock = true; // it is heavy
         } finally {
             endTiming.run();
             endWait();
@@ -274,11 +289,11 @@ final class RequestRunner {
             } else if (text.kind() == Kind.NOTHING) {
                 statements.answer(StatementResult.NOTHING);
             } else if (isControl(text)) {
-                statements.answer(withoutCounts(transcript.write(connection, statement, text.head(), false)));
+                statements.answer(withoutCounts(transcript.write(connection, statement, text, false)));
             } else if (text.kind() == Kind.WRITE) {
-                statements.answer(transcript.write(connection, statement, text.head(), false));
+                statements.answer(transcript.write(connection, statement, text, false));
             } else {
-                statements.answer(transcript.read(connection, statement));
+                statements.answer(transcript.read(connection, statement, text));
             }
         }
     }

@@ -3,12 +3,14 @@ package io.lightraft.sql.transaction;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.connection.PageCache;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +73,11 @@ final class TransactionConnections {
             returned();
             throw e;
         }
+    }
+
+    /** Returns the settings that a session's statements begin with. */
+    Settings settings(SessionValues session) {
+        return Objects.requireNonNullElse(session.settings(), machine.limits().settings());
     }
 
     /** Rolls a connection back, and takes it back. */

@@ -81,6 +81,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final RowidReservations reservations = new RowidReservations();
     private final TransactionStats stats = new TransactionStats();
     private final TransactionConnections connections;
+    private final TableChanges changes;
     private final LeaderServices services;
     private final TransactionTime time;
     private final BlockerWatch blockers;
@@ -126,6 +127,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         watchdog = new Watchdog(machine);
         connections = new TransactionConnections(machine, watchdog);
         machine.onRowWritten((table, rowid) -> reservations.written(table, rowid, null));
+        changes = new TableChanges(machine, () -> slots.taken() > 0);
+        machine.beforeEachCommand(changes::willApply);
         SharedWriter writer = new SharedWriter(
                 connections,
                 machine.writeGate(),
@@ -300,7 +303,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             throw new ReplicaException.Busy(refusal);
         }
         LiveTransaction live = new LiveTransaction(
-                new Transcript(request.command().session(), new TransactionRowids(reservations)),
+                new Transcript(request.command().session(), new TransactionRowids(reservations), changes),
                 connections,
                 machine.writeGate(),
                 limits.recordedBytes(),

@@ -1,13 +1,13 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
-import io.lightraft.sql.command.ResultCodec;
 import io.lightraft.sql.command.SessionValues;
-import io.lightraft.sql.command.Sha256;
+import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
@@ -16,23 +16,17 @@ import io.lightraft.sql.rowid.RowidInserts;
 import io.lightraft.sql.rowid.TransactionRowids;
 import io.lightraft.sql.table.RunningHash;
 import io.lightraft.sql.text.SqlHead;
-import io.lightraft.sql.text.SqlLexer;
-import io.lightraft.sql.text.Token;
-import java.security.MessageDigest;
+import io.lightraft.sql.text.SqlText;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.ListIterator;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,29 +49,34 @@ final class Transcript {
     private static final Duration REPLAY_ALLOWANCE = Duration.ofMillis(300);
 
     private static final int STEP_BYTES = 200;
-    /** A LIKE pattern up to this length is never too long for {@link LongTexts}. */
-    private static final int FEW_CHARACTERS = 100;
-    /** A LIKE pattern above this length is always too long for {@link LongTexts}. */
-    private static final int MANY_CHARACTERS = 1_000;
+    private static final int VALUE_BYTES = 24;
 
     /**
      * One statement.
      *
-     * @param sql its text as the client sent it
+     * @param text as the client sent it
      * @param position its index in {@link #logged}; -1 for a read
-     * @param answer the SHA-256 of its result
+     * @param inputs the tables on which its result depends; all, unless it is a read of tables that the transaction
+     *     had not written
      * @param rowid the last rowid after it; null for a read or a failure
      */
     private record Step(
             RecordedStatement recorded,
-            String sql,
+            SqlText text,
             int position,
-            byte[] answer,
-            @Nullable Long rowid) {}
+            ExpectedResult expected,
+            TableSet inputs,
+            @Nullable Long rowid) {
+
+        boolean isRead() {
+            return position < 0;
+        }
+    }
 
     SessionValues session;
     final TransactionRowids rowids;
 
+    private final TableChanges changes;
     private final SplittableRandom seeds = new SplittableRandom();
     /** The statements for the log, already encoded, so that a long transaction needs no extra memory. */
     private final List<byte[]> logged = new ArrayList<>();
@@ -85,7 +84,6 @@ final class Transcript {
     private @Nullable List<Step> steps = new ArrayList<>();
 
     private final Set<String> texts = new HashSet<>();
-    private @Nullable MessageDigest sha256;
     private @Nullable RollbackRecovery recovery;
     private long loggedBytes;
     /** A hash of the results of the logged statements, which every node compares. */
@@ -99,7 +97,13 @@ final class Transcript {
     /** The state on which all answers were last seen together, as its {@code last_sql_index}; -1 if unknown. */
     private long validAt = -1;
 
-    Transcript(SessionValues session, TransactionRowids rowids) {
+    /** The tables that the first {@link #analyzedSteps} may have written. ROLLBACK TO doesn't remove any. */
+    private TableSet written = TableSet.NONE;
+
+    private int analyzedSteps;
+
+    Transcript(SessionValues session, TransactionRowids rowids, TableChanges changes) {
+        this.changes = changes;
         this.session = session;
         this.rowids = rowids;
     }
@@ -117,42 +121,64 @@ final class Transcript {
     }
 
     /** Runs a read, which sees the connection's snapshot and the transaction's own writes. */
-    StatementResult read(TransactionConnection connection, Statement statement) throws SQLException, TransactionLost {
+    StatementResult read(TransactionConnection connection, Statement statement, SqlText text)
+            throws SQLException, TransactionLost {
         boolean worn = connection.needsReopen();
         RecordedStatement recorded = now(statement);
-        long start = WorkLimit.cpuNanos();
+        WorkLimit work = new WorkLimit();
         StatementResult result = connection.read(recorded);
-        workNanos += WorkLimit.cpuNanos() - start;
-        remember(connection, recorded, statement.sql(), -1, result);
+        workNanos += work.usedNanos();
+        remember(connection, new Step(recorded, text, -1, ExpectedResult.of(result), TableSet.ALL, null), result);
         if (!worn && connection.needsReopen()) {
-            write(connection, new RecordedStatement(likeOf(statement), recorded.moment()), statement.sql());
+            log(connection, new RecordedStatement(LongPatterns.usedBy(statement), recorded.moment()), text);
         }
         return result;
     }
 
     /**
-     * Returns a statement without rows that uses the long patterns of a read. Such patterns make the connection replace
-     * LIKE by a version that can't use an index, and all nodes must plan the following statements the same way.
+     * Returns the tables of a read that needs no replay, or null if it does. It needs none if neither this transaction
+     * nor an applied entry has written them since the last replay. They are then the same in the committed state as in
+     * the transaction's.
      */
-    private static Statement likeOf(Statement read) {
-        List<Object> patterns = Stream.concat(
-                        Stream.concat(read.positional().stream(), read.named().values().stream()),
-                        SqlLexer.tokens(read.sql()).stream()
-                                .filter(token -> token.kind() == Token.Kind.STRING)
-                                .map(Token::text))
-                .filter(value -> value instanceof String text && text.length() > FEW_CHARACTERS)
-                .map(Object.class::cast)
-                .toList();
-        return patterns.isEmpty()
-                ? Statement.of(
-                        "SELECT 1 WHERE '' LIKE '" + "%x".repeat(MANY_CHARACTERS) + "'") // they came from a table
-                : new Statement(
-                        "SELECT 1 WHERE '' LIKE ?" + " OR '' LIKE ?".repeat(patterns.size() - 1), patterns, Map.of());
+    @Nullable
+    TableSet unchangedInputs(SqlText read, Settings settings) {
+        if (validAt < 0 || steps == null) {
+            return null;
+        }
+        for (; analyzedSteps < steps.size(); analyzedSteps++) {
+            Step step = steps.get(analyzedSteps);
+            written = step.isRead() ? written : written.union(changes.writes(settings, step.text));
+        }
+        TableSet inputs = changes.reads(settings, read);
+        return inputs.intersects(written) || changes.changedSince(validAt, inputs) ? null : inputs;
+    }
+
+    /**
+     * Runs a read on the committed state. Returns null, and records nothing, if the result may not be the one that a
+     * replay would give.
+     *
+     * @param inputs from {@link #unchangedInputs}
+     */
+    @Nullable
+    StatementResult readCommitted(TransactionConnection reader, Statement statement, SqlText text, TableSet inputs)
+            throws SQLException, TransactionLost {
+        RecordedStatement recorded = now(statement);
+        WorkLimit work = new WorkLimit();
+        StatementResult result = reader.read(recorded);
+        workNanos += work.usedNanos();
+        boolean isSameSchema = reader.generation == generation && !reader.isOutdated();
+        // Checked again, as an entry may have been applied before the read took its snapshot.
+        if (result instanceof StatementResult.Failed || !isSameSchema || changes.changedSince(validAt, inputs)) {
+            return null;
+        }
+        remember(reader, new Step(recorded, text, -1, ExpectedResult.of(result), inputs, null), result);
+        return result;
     }
 
     /** Runs a write, a setting or a savepoint statement, and keeps it for the log. */
-    StatementResult write(TransactionConnection connection, Statement statement, SqlHead head, boolean hasLock)
+    StatementResult write(TransactionConnection connection, Statement statement, SqlText text, boolean hasLock)
             throws SQLException, TransactionLost {
+        SqlHead head = text.head();
         String complaint = ShadowTables.isSuspect(head) ? connection.complaint(statement.sql()) : null;
         if (complaint != null) {
             return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
@@ -163,23 +189,26 @@ final class Transcript {
         }
         RowidInserts inserts = connection.inserts();
         TransactionRowids.Choice choice = inserts == null ? null : rowids.choose(inserts, statement, head, hasLock);
-        StatementResult result =
-                write(connection, now(choice == null ? statement : choice.statement()), statement.sql());
+        StatementResult result = log(connection, now(choice == null ? statement : choice.statement()), text);
         if (choice != null) {
             rowids.ran(choice, result);
         }
         return result;
     }
 
-    private StatementResult write(TransactionConnection connection, RecordedStatement recorded, String sql)
+    private StatementResult log(TransactionConnection connection, RecordedStatement recorded, SqlText text)
             throws SQLException, TransactionLost {
-        long start = WorkLimit.cpuNanos();
+        WorkLimit work = new WorkLimit();
         StatementResult result = recovery == null ? connection.write(recorded) : recovery.write(connection, recorded);
-        workNanos += WorkLimit.cpuNanos() - start;
+        workNanos += work.usedNanos();
         byte[] encoded = CommandCodec.encode(recorded);
         digest = RunningHash.fold(digest, logged.size(), List.of(result));
         heldBytes += encoded.length;
-        remember(connection, recorded, sql, logged.size(), result);
+        Long rowid = TransactionRowids.lastRowid(result);
+        remember(
+                connection,
+                new Step(recorded, text, logged.size(), ExpectedResult.of(result), TableSet.ALL, rowid),
+                result);
         logged.add(encoded);
         loggedBytes += encoded.length;
         return result;
@@ -190,47 +219,26 @@ final class Transcript {
                 statement, new RecordedStatement.Moment(System.currentTimeMillis(), seeds.nextLong()));
     }
 
-    private void remember(
-            TransactionConnection connection,
-            RecordedStatement recorded,
-            String sql,
-            int position,
-            StatementResult result) {
+    private void remember(TransactionConnection connection, Step step, StatementResult result) {
         if (steps == null) {
             return;
         }
         if (steps.isEmpty()) {
             generation = connection.generation;
         }
-        byte[] answer = encode(result);
-        answerBytes += answer.length;
-        heldBytes += STEP_BYTES + valueBytes(recorded.statement()) + (texts.add(sql) ? sql.length() : 0);
-        Long rowid = position < 0 ? null : TransactionRowids.lastRowid(result);
-        steps.add(new Step(recorded, sql, position, hash(answer), rowid));
-    }
-
-    /** Encodes the column names, the rows in order with the type of each value, the counts and the rowid, or the error. */
-    private static byte[] encode(StatementResult result) {
-        return Objects.requireNonNull(ResultCodec.encode(List.of(result), Integer.MAX_VALUE));
-    }
-
-    private byte[] hash(byte[] answer) {
-        if (sha256 == null) {
-            sha256 = Sha256.begin();
-        }
-        return sha256.digest(answer);
+        String sql = step.text.sql();
+        answerBytes += ExpectedResult.bytes(result);
+        heldBytes += STEP_BYTES + valueBytes(step.recorded.statement()) + (texts.add(sql) ? sql.length() : 0);
+        steps.add(step);
     }
 
     private static long valueBytes(Statement statement) {
         long bytes = 0;
-        for (Collection<@Nullable Object> values :
-                List.of(statement.positional(), statement.named().values())) {
-            for (Object value : values) {
-                bytes += 24
-                        + (value instanceof String text
-                                ? text.length()
-                                : value instanceof byte[] blob ? blob.length : 0);
-            }
+        for (Object value : statement.positional()) {
+            bytes += VALUE_BYTES + ExpectedResult.length(value);
+        }
+        for (Object value : statement.named().values()) {
+            bytes += VALUE_BYTES + ExpectedResult.length(value);
         }
         return bytes;
     }
@@ -280,10 +288,8 @@ final class Transcript {
         WorkLimit limit = new WorkLimit(REPLAY_ALLOWANCE.plusNanos(2 * workNanos));
         connection.stopWhen(limit);
         try {
-            // On the very state on which they were last checked, the reads can only give the same answers.
-            boolean sameState = lastSqlIndex >= 0 && lastSqlIndex == validAt;
             for (Step step : steps) {
-                conflict = sameState && step.position < 0 ? null : replay(connection, step);
+                conflict = isUnchangedRead(step, lastSqlIndex) ? null : replay(connection, step);
                 if (conflict != null) {
                     return conflict;
                 }
@@ -296,16 +302,23 @@ final class Transcript {
         }
     }
 
+    /** Whether a step is a read that can only give the answer that it gave when it was last checked. */
+    private boolean isUnchangedRead(Step step, long lastSqlIndex) {
+        if (!step.isRead() || lastSqlIndex < 0 || validAt < 0) {
+            return false;
+        }
+        return lastSqlIndex == validAt || (!step.inputs.isAll() && !changes.changedSince(validAt, step.inputs));
+    }
+
     private @Nullable Conflict replay(TransactionConnection connection, Step step) throws SQLException {
         try {
-            StatementResult result =
-                    step.position < 0 ? connection.read(step.recorded) : connection.write(step.recorded);
-            return Arrays.equals(hash(encode(result)), step.answer) ? null : Conflict.ofAnswer(step.sql);
+            StatementResult result = step.isRead() ? connection.read(step.recorded) : connection.write(step.recorded);
+            return step.expected.matches(result) ? null : Conflict.ofAnswer(step.text.sql());
         } catch (TransactionLost lost) {
-            return Conflict.ofAnswer(step.sql);
+            return Conflict.ofAnswer(step.text.sql());
         } catch (SQLException e) {
             if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
-                return Conflict.ofWork(step.sql);
+                return Conflict.ofWork(step.text.sql());
             }
             throw e;
         }
@@ -331,14 +344,14 @@ final class Transcript {
         for (ListIterator<Step> all = Objects.requireNonNull(steps).listIterator(); all.hasNext(); ) {
             Step step = all.next();
             Statement given = step.recorded.statement();
-            Statement kept = step.rowid == null || !given.sql().equals(step.sql)
+            Statement kept = step.rowid == null || !given.sql().equals(step.text.sql())
                     ? given
                     : rowids.keep(inserts, given, step.rowid);
             if (kept != given) {
                 RecordedStatement recorded = new RecordedStatement(kept, step.recorded.moment());
                 byte[] encoded = CommandCodec.encode(recorded);
                 loggedBytes += encoded.length - logged.set(step.position, encoded).length;
-                all.set(new Step(recorded, step.sql, step.position, step.answer, null));
+                all.set(new Step(recorded, step.text, step.position, step.expected, step.inputs, null));
             }
         }
         validAt = -1;

@@ -13,7 +13,12 @@ import java.util.function.BooleanSupplier;
  */
 final class WorkLimit implements BooleanSupplier, StatementWatch.TimeLimit {
 
-    static final WorkLimit NONE = new WorkLimit(Duration.ofNanos(Long.MAX_VALUE));
+    /** Reading the CPU clock is a system call. So it is read only for work that took this long, and as rarely before. */
+    private static final long PRECISION_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private static final ThreadLocal<RecentCpuTime> RECENT = ThreadLocal.withInitial(RecentCpuTime::new);
+
+    static final WorkLimit NONE = new WorkLimit();
 
     /** Others wait for the work, so it also ends after this many times its limit, however little CPU it has had. */
     private static final int MAX_SLOWDOWN = 5;
@@ -21,24 +26,26 @@ final class WorkLimit implements BooleanSupplier, StatementWatch.TimeLimit {
     private final long nanos;
     private final long threadId = Thread.currentThread().getId();
     private final long startNanos = System.nanoTime();
-    private final long startCpuNanos = cpuNanos(threadId);
+    private final long startCpuNanos = RECENT.get().at(startNanos);
+
+    /** Starts to measure work, without a limit. */
+    WorkLimit() {
+        nanos = Long.MAX_VALUE;
+    }
 
     WorkLimit(Duration work) {
         nanos = work.toNanos();
     }
 
-    /** Returns the CPU time of the current thread, or the elapsed time where the JVM doesn't measure that. */
-    static long cpuNanos() {
-        return cpuNanos(Thread.currentThread().getId());
-    }
-
+    /** Returns the CPU time of a thread, or the elapsed time where the JVM doesn't measure that. */
     private static long cpuNanos(long threadId) {
         long cpu = Threads.BEAN.isThreadCpuTimeSupported() ? Threads.BEAN.getThreadCpuTime(threadId) : -1;
         return cpu < 0 ? System.nanoTime() : cpu;
     }
 
     long usedNanos() {
-        return cpuNanos(threadId) - startCpuNanos;
+        long elapsed = System.nanoTime() - startNanos;
+        return elapsed < PRECISION_NANOS ? elapsed : Math.min(elapsed, cpuNanos(threadId) - startCpuNanos);
     }
 
     /** Whether the limit is exceeded. */
@@ -50,6 +57,20 @@ final class WorkLimit implements BooleanSupplier, StatementWatch.TimeLimit {
     @Override
     public boolean isExceeded(long watchedMillis) {
         return TimeUnit.MILLISECONDS.toNanos(watchedMillis) / MAX_SLOWDOWN > nanos || getAsBoolean();
+    }
+
+    /** The last reading of a thread's CPU clock. */
+    private static final class RecentCpuTime {
+        private long readNanos = System.nanoTime() - 2 * PRECISION_NANOS;
+        private long cpuNanos;
+
+        long at(long nowNanos) {
+            if (nowNanos - readNanos > PRECISION_NANOS) {
+                readNanos = nowNanos;
+                cpuNanos = cpuNanos(Thread.currentThread().getId());
+            }
+            return cpuNanos;
+        }
     }
 
     /** Loaded with the first transaction, not at the start. */

@@ -4,24 +4,45 @@ package io.lightraft.sql.transaction;
 enum PlantedTransactionBug {
     ANSWERS_ARE_NOT_COMPARED(
             "transaction/Transcript.java",
-            "? null : Conflict.ofAnswer(step.sql)",
+            "? null : Conflict.ofAnswer(step.text.sql())",
             "? null : null",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     READS_ARE_NOT_REPEATED(
             "transaction/Transcript.java",
-            "sameState && step.position < 0",
-            "step.position < 0",
+            "isUnchangedRead(step, lastSqlIndex) ?",
+            "step.isRead() ?",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     ANSWERS_ARE_COMPARED_BY_THE_RUNNING_HASH(
-            "transaction/Transcript.java",
-            "Objects.requireNonNull(ResultCodec.encode(List.of(result), Integer.MAX_VALUE))",
-            "Long.toString(RunningHash.fold(0, 0, List.of(result))).getBytes()",
+            "transaction/ExpectedResult.java",
+            "expected.equals(result)",
+            "io.lightraft.sql.table.RunningHash.fold(0, 0, List.of(expected))"
+                    + " == io.lightraft.sql.table.RunningHash.fold(0, 0, List.of(result))",
             "transaction.ResumeTests#valuesOfDifferentTypesAreDifferentAnswers"),
     READS_GO_INTO_THE_LOG(
             "transaction/RequestRunner.java",
-            "transcript.read(connection, statement)",
-            "transcript.write(connection, statement, text.head(), false)",
+            "transcript.read(connection, statement, text)",
+            "transcript.write(connection, statement, text, false)",
             "transaction.ResumeTests#readsStayOutOfTheLog"),
+    A_READ_WITHOUT_REPLAY_IGNORES_APPLIED_ENTRIES(
+            "transaction/TableChanges.java",
+            "changedAt.getOrDefault(table, 0L) > index",
+            "false",
+            "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
+    A_READ_WITHOUT_REPLAY_IGNORES_OWN_WRITES(
+            "transaction/Transcript.java",
+            "inputs.intersects(written) || ",
+            "",
+            "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
+    A_READ_OF_THE_CONNECTION_NEEDS_NO_REPLAY(
+            "transaction/Transcript.java",
+            "TableSet inputs = changes.reads(settings, read);",
+            "TableSet inputs = changes.reads(settings, read).isAll() ? TableSet.NONE : changes.reads(settings, read);",
+            "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
+    A_PARKED_TRANSACTION_TAKES_THE_LOCK_WITHOUT_ITS_WRITES(
+            "transaction/LiveTransaction.java",
+            "known.replay(fresh, -1)",
+            "term != 0 ? null : known.replay(fresh, -1)",
+            "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     A_NEW_GENERATION_IS_NO_CONFLICT(
             "transaction/Transcript.java",
             "return Conflict.SCHEMA;",

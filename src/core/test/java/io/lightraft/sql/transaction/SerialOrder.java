@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * Runs what clients did on plain SQLite, one transaction after the other in the order of the log, and compares every
- * answer. A transaction that only read must fit one state between its beginning and its end.
+ * answer. What a transaction saw that only read, or did not commit, must fit one state between its beginning and its end.
  */
 final class SerialOrder {
 
@@ -26,7 +26,11 @@ final class SerialOrder {
     SerialOrder(PlainSession plain, List<Observed> observed) {
         this.plain = plain;
         writers.addAll(observed);
-        observed.stream().filter(SerialOrder::hasOnlyRead).forEach(readers::add);
+        observed.stream().filter(one -> hasOnlyRead(one) || hasFailed(one)).forEach(readers::add);
+    }
+
+    private static boolean hasFailed(Observed transaction) {
+        return !transaction.begin.isEmpty() && !transaction.commit.join().equals(Answer.OK);
     }
 
     private static boolean hasOnlyRead(Observed transaction) {
@@ -92,10 +96,14 @@ final class SerialOrder {
         readers.removeIf(reader -> reader.from <= entries && entries <= reader.to && fits(reader));
     }
 
+    /** The rowids that a failed transaction had reserved are not in the log, so it is compared up to its first insert. */
     private boolean fits(Observed reader) {
         plain.reset();
-        return reader.exchanges.stream()
-                .filter(Exchange::isRead)
-                .allMatch(read -> read.answer().equals(plain.ask(read.statement())));
+        plain.ask("BEGIN");
+        boolean fits = reader.exchanges.stream()
+                .takeWhile(exchange -> !exchange.statement().sql().matches("(INSERT|REPLACE).*"))
+                .allMatch(exchange -> exchange.answer().equals(plain.ask(exchange.statement())));
+        plain.ask("ROLLBACK");
+        return fits;
     }
 }
