@@ -6,6 +6,7 @@ import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.plan.StatementPlan;
 import java.io.IOException;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Tracks the answers to a plan's statements, and passes one answer per SQL string on to a sink. That is the answer of
@@ -16,16 +17,22 @@ final class AnswerCounter extends ForwardingSink {
     private static final ResultSink UNWANTED = (code, message) -> {};
 
     private final ResultSink sink;
-    private final StatementPlan plan;
+    private final IntUnaryOperator endOfString;
     private int next;
     private int last;
     private Outcome outcome = Outcome.DONE;
     private boolean ownFailure;
     private boolean lastFailed;
 
+    /** Creates a counter for statements that were each sent as a string of their own. */
+    AnswerCounter(ResultSink sink) {
+        this.sink = sink;
+        endOfString = statement -> statement + 1;
+    }
+
     AnswerCounter(ResultSink sink, StatementPlan plan) {
         this.sink = sink;
-        this.plan = plan;
+        endOfString = plan::endOfString;
     }
 
     /** The index in the plan of the statement whose answer comes next. */
@@ -61,7 +68,7 @@ final class AnswerCounter extends ForwardingSink {
 
     @Override
     protected ResultSink target() {
-        return plan.answersString(next) ? sink : UNWANTED;
+        return endOfString.applyAsInt(next) == next + 1 ? sink : UNWANTED;
     }
 
     @Override
@@ -74,7 +81,7 @@ final class AnswerCounter extends ForwardingSink {
     public void failed(int code, String message) throws IOException {
         lastFailed = true;
         last = next;
-        next = plan.endOfString(next);
+        next = endOfString.applyAsInt(next);
         outcome = Outcome.of(code);
         ownFailure |= SqlErrors.isOfLightraft(code);
         sink.failed(code, message);

@@ -11,9 +11,9 @@ import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.feed.read.Claims;
 import io.lightraft.sql.plan.ParsedRequest;
@@ -26,9 +26,11 @@ import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionLimits;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,7 @@ public final class Database implements SqlEngine {
     private final ReaderPool readers;
     private final Reads reads;
     private final SchemaChecks checks;
+    private final StatementRouter router;
     private final PlanRunner runner;
     private final SessionTransactions transactions;
     private final Descriptions descriptions;
@@ -66,16 +69,21 @@ public final class Database implements SqlEngine {
         requests = log;
         this.readers = readers;
         Duration work = Duration.ofMillis(limits.workMillis());
-        TableDrops drops = new TableDrops(() -> readers.limits().settings());
+        Supplier<Settings> clusterSettings = () -> readers.limits().settings();
+        TableDrops drops = new TableDrops(clusterSettings);
         checks = new SchemaChecks(readers);
         transactions = new SessionTransactions(
-                client, drops, new ReadOnlyTransactions(replicator, readers, Duration.ofMillis(limits.idleMillis())));
+                client,
+                drops,
+                new ReadOnlyTransactions(replicator, readers, Duration.ofMillis(limits.idleMillis())),
+                clusterSettings);
         commands = new ClusterCommands(replicator, readers, rulesVersion, work);
         Writes writes = new Writes(commands, new HeavyWrites(client, commands), readers, drops, checks);
         reads = new Reads(replicator, readers, commands, work);
         feed = new FeedReads(
                 replicator, readers, commands, new Claims(replicator::leadership, claims, System::nanoTime));
-        runner = new PlanRunner(reads, writes, transactions, checks, drops, new Statistics(this), feed);
+        router = new StatementRouter(reads, writes, transactions, feed, new Statistics(this));
+        runner = new PlanRunner(router, reads, checks, drops);
         descriptions = new Descriptions(this, reads);
     }
 
@@ -96,18 +104,33 @@ public final class Database implements SqlEngine {
 
     @Override
     public void run(Session session, Statement given, ReadOptions options, ResultSink sink) throws IOException {
-        ParsedRequest request = new ParsedRequest(List.of(given));
-        List<List<ParsedStatement>> strings = withinLimits(request.strings());
-        if (strings.isEmpty()) {
+        List<ParsedStatement> statements = ParsedStatement.parse(given);
+        commands.checkTrusted();
+        if (statements.isEmpty()) {
             sink.nothing();
             return;
         }
-        RequestKey key = session.keyFor(strings.get(0).get(0));
-        if (key == null) {
-            runPlan(session, StatementPlan.ofString(strings.get(0)), options, sink);
+        RequestKey key = session.keyFor(statements.get(0));
+        if (key != null) {
+            runRequest(session, new ParsedRequest(List.of(given)), key.take(false, options), sink);
+        } else if (statements.size() == 1) {
+            runStatement(session, statements.get(0).within(readers.limits()), options, sink);
         } else {
-            runRequest(session, request, key.take(false, options), sink);
+            runPlan(session, StatementPlan.ofString(withinLimits(statements)), options, sink);
         }
+    }
+
+    private void runStatement(Session session, ParsedStatement statement, ReadOptions options, ResultSink sink)
+            throws IOException {
+        List<ParsedStatement> only = List.of(statement);
+        requests.measure(session, only, () -> {
+            RequestContext call = reads.call(session, options);
+            AnswerCounter answers = new AnswerCounter(sink);
+            session.beginStep();
+            router.run(call, checks.checked(call, statement), answers);
+            router.optimizeIfAsked(call, only);
+            return answers.outcome();
+        });
     }
 
     @Override
@@ -132,7 +155,7 @@ public final class Database implements SqlEngine {
 
     @Override
     public void query(Session session, ParsedRequest request, ReadOptions options, ResultSink sink) throws IOException {
-        List<List<ParsedStatement>> strings = withinLimits(request.strings());
+        List<List<ParsedStatement>> strings = admit(request);
         if (!strings.isEmpty()) {
             runPlan(session, StatementPlan.ofQuery(strings), options, sink);
         }
@@ -157,7 +180,7 @@ public final class Database implements SqlEngine {
         if (session.isReadOnly()) {
             throw new ReplicaException.Rejected("this user may only read. Nothing was done.");
         }
-        List<List<ParsedStatement>> strings = withinLimits(request.strings());
+        List<List<ParsedStatement>> strings = admit(request);
         if (strings.isEmpty()) {
             return Outcome.DONE;
         }
@@ -191,13 +214,21 @@ public final class Database implements SqlEngine {
         return descriptions.of(session, checked, options);
     }
 
-    private List<List<ParsedStatement>> withinLimits(List<List<ParsedStatement>> lines) {
+    private List<List<ParsedStatement>> admit(ParsedRequest request) {
+        List<List<ParsedStatement>> strings = new ArrayList<>();
+        for (List<ParsedStatement> string : request.strings()) {
+            strings.add(withinLimits(string));
+        }
         commands.checkTrusted();
-        ClusterLimits limits = readers.limits();
-        return lines.stream()
-                .map(line ->
-                        line.stream().map(statement -> statement.within(limits)).toList())
-                .toList();
+        return strings;
+    }
+
+    private List<ParsedStatement> withinLimits(List<ParsedStatement> statements) {
+        List<ParsedStatement> checked = new ArrayList<>(statements.size());
+        for (ParsedStatement statement : statements) {
+            checked.add(statement.within(readers.limits()));
+        }
+        return checked;
     }
 
     /** Builds the idempotency key, if the client gave one. It covers all statements sent, even those refused here. */

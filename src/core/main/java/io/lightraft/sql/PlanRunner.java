@@ -2,7 +2,6 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Situation;
@@ -10,28 +9,15 @@ import io.lightraft.sql.plan.StatementPlan;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.plan.StepKind;
 import io.lightraft.sql.plan.StepPlanner;
-import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Runs a {@link StatementPlan} step by step: hands each step to the class for its kind, and decides after a failure
- * whether the next step runs. Thread-safe.
- */
-record PlanRunner(
-        Reads reads,
-        Writes writes,
-        SessionTransactions transactions,
-        SchemaChecks checks,
-        TableDrops drops,
-        Statistics statistics,
-        FeedReads feed) {
+/** Runs scripts and batches step by step, and decides after a failure whether the next step runs. Thread-safe. */
+final class PlanRunner {
 
     private static final String NOT_RUN = "not run: a statement before it failed";
     private static final String NO_MEMORY =
             "outcome unknown: this node does not have enough memory for a result. Check which"
                     + " statements were applied before retrying.";
-    private static final String READ_ONLY = "attempt to write a readonly database: ";
 
     /** What becomes of the remaining statements when a failure stops a plan. */
     enum AfterFailure {
@@ -41,6 +27,18 @@ record PlanRunner(
         SKIP_ALL,
         /** The next SQL string runs, unless the failure is one of Lightraft's own or concerns a transaction. */
         NEXT_STRING
+    }
+
+    private final StatementRouter router;
+    private final Reads reads;
+    private final SchemaChecks checks;
+    private final TableDrops drops;
+
+    PlanRunner(StatementRouter router, Reads reads, SchemaChecks checks, TableDrops drops) {
+        this.router = router;
+        this.reads = reads;
+        this.checks = checks;
+        this.drops = drops;
     }
 
     /**
@@ -81,7 +79,7 @@ record PlanRunner(
             Session session, StatementPlan plan, StepPlanner planner, ReadOptions options, AnswerCounter answers)
             throws IOException {
         boolean wasOpen = session.isInTransaction();
-        session.createdRelations = wasOpen ? session.createdRelations : null;
+        session.beginStep();
         RequestContext call = reads.call(session, options);
         int begin = answers.next();
         Step step = planner.next(begin, situation(call));
@@ -97,27 +95,18 @@ record PlanRunner(
             answers.failUpTo(end, SqlErrors.OUTCOME_UNKNOWN, message);
         }
         if (!plan.isQuery()) {
-            optimizeIfAsked(session, step, options);
+            router.optimizeIfAsked(call, step.statements());
+        }
+        if (plan.isSingleStep()) {
+            return answers.next() >= end;
+        }
+        if (answers.hasOwnFailure()) {
+            return false;
         }
         OpenTransaction open = session.transaction;
-        boolean ended = open == null ? wasOpen : open.failure != null;
-        boolean leavesOut = plan.endOfLine(answers.last()) > answers.last() + 1;
-        return plan.isSingleStep()
-                ? answers.next() >= end
-                : !answers.hasOwnFailure() && !(answers.lastFailed() && (leavesOut || ended));
-    }
-
-    /** Within a transaction, PRAGMA optimize waits for its end, so that it doesn't take the write lock for it. */
-    private void optimizeIfAsked(Session session, Step step, ReadOptions options) throws IOException {
-        for (ParsedStatement statement : step.statements()) {
-            session.optimizePending |= statement.optimizes();
-        }
-        if (session.optimizePending && !session.isInTransaction()) {
-            session.optimizePending = false;
-            if (whyReadOnly(session) == null) {
-                statistics.update(options);
-            }
-        }
+        boolean endedTransaction = open == null ? wasOpen : open.failure != null;
+        boolean skipsOthers = plan.endOfLine(answers.last()) > answers.last() + 1;
+        return !answers.lastFailed() || !(skipsOthers || endedTransaction);
     }
 
     Situation situation(RequestContext call) {
@@ -131,7 +120,7 @@ record PlanRunner(
 
             @Override
             public boolean mayWrite() {
-                return whyReadOnly(session) == null;
+                return router.mayWrite(session);
             }
 
             @Override
@@ -140,89 +129,21 @@ record PlanRunner(
             }
 
             @Override
-            public boolean isEntryOfItsOwn(ParsedStatement statement) {
-                return !session.isInTransaction() && drops.ignoresForeignKeys(session, statement);
+            public boolean needsOwnStep(ParsedStatement statement) {
+                return drops.ignoresForeignKeys(session, statement);
             }
         };
     }
 
     private void runStep(RequestContext call, Step step, AnswerCounter answers) throws IOException {
-        boolean transaction = step.isWholeTransaction();
-        if (transaction) {
-            answers.nothing();
+        if (!step.isWholeTransaction()) {
+            router.run(call, step, answers);
+            return;
         }
-        Step inner = transaction ? step.part(1, step.statements().size() - 1) : step;
-        switch (step.kind()) {
-            case ENTRY -> writes.write(call, inner, answers);
-            case SNAPSHOT -> reads.read(call, inner, answers);
-            case TRANSACTION -> transactions.within(call, inner, answers);
-            case ALONE -> alone(call, inner, answers);
+        answers.nothing(); // for BEGIN
+        router.run(call, step.part(1, step.statements().size() - 1), answers);
+        if (!answers.lastFailed()) {
+            answers.nothing(); // for COMMIT
         }
-        if (transaction && !answers.lastFailed()) {
-            answers.nothing();
-        }
-    }
-
-    private void alone(RequestContext call, Step step, AnswerCounter answers) throws IOException {
-        Session session = call.session();
-        ParsedStatement statement = step.statements().get(0);
-        boolean open = session.isInTransaction();
-        session.set(statement, reads.settingsOfCluster(), open);
-        switch (statement.kind()) {
-            case REFUSED ->
-                answers.failed(statement.text().code(), statement.text().refusal());
-            case CONTROL -> {
-                boolean writes = !open && statement.control().kind() == TransactionControl.Kind.BEGIN_IMMEDIATE;
-                String why = writes ? whyReadOnly(session) : null;
-                if (why != null) {
-                    answers.failed(SqlErrors.READONLY, READ_ONLY + why);
-                } else {
-                    transactions.control(call, step, answers);
-                }
-            }
-            case WRITE, TEMPORARY -> {
-                String why = whyReadOnly(session);
-                answers.failed(
-                        why == null ? SqlErrors.REFUSED : SqlErrors.READONLY,
-                        why == null
-                                ? "temporary tables, views and triggers are supported only inside a"
-                                        + " transaction, and end with it: run BEGIN first"
-                                : READ_ONLY + why);
-            }
-            case SETTING -> {
-                if (open) {
-                    transactions.within(call, step, answers);
-                } else {
-                    answers.nothing();
-                }
-            }
-            case NOTHING -> answers.nothing();
-            case CHANGES -> {
-                if (open) {
-                    answers.failed(SqlErrors.ERROR, ParsedStatement.CHANGES_NOT_ALONE);
-                } else {
-                    feed.run(call, statement, answers);
-                }
-            }
-            case READ, LOCAL_READ -> {
-                if (open) { // only FOR UPDATE keeps a read from running with the others
-                    answers.failed(
-                            SqlErrors.READONLY,
-                            READ_ONLY + whyReadOnly(session) + ", and FOR UPDATE takes the write lock");
-                } else {
-                    reads.read(call, step, answers);
-                }
-            }
-        }
-    }
-
-    /** Returns why the session may not write, or null if it may. */
-    private @Nullable String whyReadOnly(Session session) {
-        OpenTransaction open = session.transaction;
-        return session.isReadOnly()
-                ? "this user may only read"
-                : open != null && open.readOnly
-                        ? "the transaction is READONLY"
-                        : reads.settings(session).has(Setting.QUERY_ONLY) ? "PRAGMA query_only is on" : null;
     }
 }

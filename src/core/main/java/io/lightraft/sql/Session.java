@@ -143,6 +143,13 @@ public final class Session {
         return totalAffected;
     }
 
+    /** Called before statements are checked. What earlier ones created matters only within their transaction. */
+    void beginStep() {
+        if (!isInTransaction()) {
+            createdRelations = null;
+        }
+    }
+
     /** Returns the values to send with the session's next command. */
     SessionValues values() {
         return new SessionValues(lastInsertRowid, rowsAffected, settings);

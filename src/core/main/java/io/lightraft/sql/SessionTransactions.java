@@ -3,7 +3,9 @@ package io.lightraft.sql;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.plan.ParsedStatement;
@@ -11,18 +13,37 @@ import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.text.TransactionControl.Kind;
+import io.lightraft.sql.transaction.ClientTransaction;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Runs a session's BEGIN, COMMIT and similar statements, and the statements between them. Thread-safe. */
-record SessionTransactions(TransactionClient client, TableDrops drops, ReadOnlyTransactions readOnly) {
+final class SessionTransactions {
 
     private static final String ROLLED_BACK = "the transaction was rolled back: ";
     private static final String AGAIN = ". Retry it from BEGIN.";
     private static final String AND_OVER = " (the transaction was rolled back)";
+
+    private final TransactionClient client;
+    private final TableDrops drops;
+    private final ReadOnlyTransactions readOnly;
+    private final Supplier<Settings> clusterSettings;
+
+    SessionTransactions(
+            TransactionClient client,
+            TableDrops drops,
+            ReadOnlyTransactions readOnly,
+            Supplier<Settings> clusterSettings) {
+        this.client = client;
+        this.drops = drops;
+        this.readOnly = readOnly;
+        this.clusterSettings = clusterSettings;
+    }
 
     /** Runs a statement that begins or ends a transaction, or a savepoint in it. */
     void control(RequestContext call, Step step, AnswerCounter answers) throws IOException {
@@ -112,19 +133,14 @@ record SessionTransactions(TransactionClient client, TableDrops drops, ReadOnlyT
     private void send(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
         boolean begins = open.failure != null;
-        TableDrops.OutgoingStatements outgoing = drops.toTransaction(session, step.statements());
         TransactionReply reply;
         session.setCanceller(open.client::close);
         try {
-            LockingClause.Lock lock = step.statements().get(0).text().lock();
-            reply = lock == LockingClause.Lock.NONE
-                    ? open.client.run(outgoing.statements(), step.mode() != Mode.EACH, call.deadline(), call.work())
-                    : open.client.runLocked(
-                            outgoing.statements(), lock == LockingClause.Lock.WAIT, call.deadline(), call.work());
+            reply = ask(call, open.client, step);
         } finally {
             session.setCanceller(null);
         }
-        List<StatementResult> results = outgoing.answers(reply.results());
+        List<StatementResult> results = reply.results();
         for (int i = 0; i < results.size(); i++) {
             ParsedStatement statement = step.statements().get(i);
             if (!(results.get(i) instanceof Failed failed)) {
@@ -148,6 +164,27 @@ record SessionTransactions(TransactionClient client, TableDrops drops, ReadOnlyT
             session.deliver(statement, results.get(i), answers);
         }
         answerStatus(open, reply, begins, answers);
+    }
+
+    private TransactionReply ask(RequestContext call, ClientTransaction transaction, Step step) {
+        ParsedStatement first = step.statements().get(0);
+        if (drops.ignoresForeignKeys(call.session(), first)) {
+            for (Statement preparation : TableDrops.IN_TRANSACTION) {
+                TransactionReply reply = transaction.run(List.of(preparation), true, call.deadline(), call.work());
+                if (reply.status() != Status.OPEN || reply.results().get(0) instanceof Failed) {
+                    return reply;
+                }
+            }
+        }
+        Settings settings = call.session().settings(clusterSettings.get());
+        List<Statement> statements = new ArrayList<>(step.statements().size());
+        for (ParsedStatement statement : step.statements()) {
+            statements.add(statement.forSqlite(settings));
+        }
+        LockingClause.Lock lock = first.text().lock();
+        return lock == LockingClause.Lock.NONE
+                ? transaction.run(statements, step.mode() != Mode.EACH, call.deadline(), call.work())
+                : transaction.runLocked(statements, lock == LockingClause.Lock.WAIT, call.deadline(), call.work());
     }
 
     /** Answers the next statement with a failure, unless the transaction is simply still open. */

@@ -8,7 +8,6 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -22,17 +21,23 @@ import java.util.function.Supplier;
  * </pre>
  *
  * Thread-safe.
- *
- * @param ofCluster supplies the settings that sessions begin with
  */
-record TableDrops(Supplier<Settings> ofCluster) {
+final class TableDrops {
 
     private static final Statement FOREIGN_KEYS_OFF = Statement.of("PRAGMA foreign_keys = 0");
-    /** Takes the write lock first. Otherwise the PRAGMA would take the snapshot before the transaction may write. */
-    private static final Statement BEGIN = Statement.of("BEGIN IMMEDIATE");
+
+    /** What a transaction runs before such a DROP. Without the lock, the PRAGMA would take a snapshot too early. */
+    static final List<Statement> IN_TRANSACTION = List.of(Statement.of("BEGIN IMMEDIATE"), FOREIGN_KEYS_OFF);
+
+    private final Supplier<Settings> ofCluster;
+
+    /** @param ofCluster supplies the settings that sessions begin with */
+    TableDrops(Supplier<Settings> ofCluster) {
+        this.ofCluster = ofCluster;
+    }
 
     /**
-     * Statements on their way to the log or to a transaction, including any that were added before a DROP TABLE.
+     * Statements on their way to the log, including any that were added before a DROP TABLE.
      *
      * @param added how many statements were added, which the client doesn't know about
      * @param at the index of the first added statement
@@ -53,7 +58,7 @@ record TableDrops(Supplier<Settings> ofCluster) {
         }
     }
 
-    /** Whether a statement is a DROP TABLE that must ignore foreign keys. Outside a transaction it is sent alone. */
+    /** Whether a statement is a DROP TABLE that must ignore foreign keys. It is sent alone if possible. */
     boolean ignoresForeignKeys(Session session, ParsedStatement statement) {
         return session.hasForeignKeysByDefault()
                 && statement.dropsTable()
@@ -67,33 +72,21 @@ record TableDrops(Supplier<Settings> ofCluster) {
             return new OutgoingStatements(
                     List.of(parsed.get(0).statement()), new SessionValues(values.rowid(), values.changes(), off), 0, 0);
         }
-        return outgoing(session, parsed, ParsedStatement::forEntry, List.of(FOREIGN_KEYS_OFF));
-    }
-
-    OutgoingStatements toTransaction(Session session, List<ParsedStatement> parsed) {
-        return outgoing(session, parsed, ParsedStatement::forSqlite, List.of(BEGIN, FOREIGN_KEYS_OFF));
-    }
-
-    private OutgoingStatements outgoing(
-            Session session,
-            List<ParsedStatement> parsed,
-            BiFunction<ParsedStatement, Settings, Statement> statement,
-            List<Statement> beforeDrop) {
-        List<Statement> statements = new ArrayList<>(parsed.size() + beforeDrop.size());
+        List<Statement> statements = new ArrayList<>(parsed.size() + 1);
         int at = 0;
         int added = 0;
         Settings settings = session.settings(ofCluster.get());
         for (ParsedStatement each : parsed) {
             if (added == 0 && ignoresForeignKeys(session, each)) {
                 at = statements.size();
-                added = beforeDrop.size();
-                statements.addAll(beforeDrop);
+                added = 1;
+                statements.add(FOREIGN_KEYS_OFF);
             }
             Setting setting = each.text().setting();
             if (setting != null && setting != Setting.FOREIGN_KEYS) { // it can't be set within a transaction
                 settings = settings.with(setting, each.text().on());
             }
-            statements.add(statement.apply(each, settings));
+            statements.add(each.forEntry(settings));
         }
         return new OutgoingStatements(statements, session.values(), at, added);
     }

@@ -108,7 +108,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
     }
 
     /** Whether the statement has FOR UPDATE, which takes the write lock within a transaction. */
-    boolean locks() {
+    public boolean locks() {
         return text.lock() != LockingClause.Lock.NONE;
     }
 

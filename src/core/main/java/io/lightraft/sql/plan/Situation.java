@@ -12,6 +12,6 @@ public interface Situation {
     /** Checks a statement against the schema. Returns it unchanged, or a refused copy with the reason. */
     ParsedStatement checked(ParsedStatement statement) throws IOException;
 
-    /** Whether a write needs a log entry to itself. Never true within a transaction. */
-    boolean isEntryOfItsOwn(ParsedStatement statement);
+    /** Whether a write must be sent without others. */
+    boolean needsOwnStep(ParsedStatement statement);
 }

@@ -21,6 +21,10 @@ public record Step(
         this(kind, mode, statements, null);
     }
 
+    public static Step of(ParsedStatement statement) {
+        return new Step(StepKind.ALONE, Mode.EACH, List.of(statement));
+    }
+
     /** Whether the step is a whole transaction, from BEGIN to COMMIT. */
     public boolean isWholeTransaction() {
         return mode == Mode.ATOMIC && statements.get(0).control().isBegin();

@@ -146,7 +146,7 @@ public final class StepPlanner {
      */
     private Step neighbours(int at, Situation now) throws IOException {
         ParsedStatement first = now.checked(statements.get(at));
-        Step alone = new Step(StepKind.ALONE, Mode.EACH, List.of(first));
+        Step alone = Step.of(first);
         if (!goesWithOthers(first, now)) {
             return alone;
         }
@@ -172,7 +172,7 @@ public final class StepPlanner {
     }
 
     private static boolean runsAlone(ParsedStatement statement, Situation now) {
-        return now.isInTransaction() ? statement.locks() : now.isEntryOfItsOwn(statement);
+        return (now.isInTransaction() && statement.locks()) || now.needsOwnStep(statement);
     }
 
     private static boolean goesWithOthers(ParsedStatement statement, Situation now) {

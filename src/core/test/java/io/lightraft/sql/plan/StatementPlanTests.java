@@ -82,7 +82,7 @@ class StatementPlanTests {
         }
 
         @Override
-        public boolean isEntryOfItsOwn(ParsedStatement statement) {
+        public boolean needsOwnStep(ParsedStatement statement) {
             return !open && statement.dropsTable();
         }
 

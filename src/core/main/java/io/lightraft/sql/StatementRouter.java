@@ -1,0 +1,145 @@
+package io.lightraft.sql;
+
+import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.TransactionControl;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a session's statement to where it runs: a reader, the open transaction, or the log. {@link PlanRunner} loops
+ * around this for scripts and batches. Thread-safe.
+ */
+final class StatementRouter {
+
+    private static final String READ_ONLY = "attempt to write a readonly database: ";
+    private static final String TEMPORARY_OUTSIDE_TRANSACTION = "temporary tables, views and triggers are supported"
+            + " only inside a transaction, and end with it: run BEGIN first";
+
+    private final Reads reads;
+    private final Writes writes;
+    private final SessionTransactions transactions;
+    private final FeedReads feed;
+    private final Statistics statistics;
+
+    StatementRouter(
+            Reads reads, Writes writes, SessionTransactions transactions, FeedReads feed, Statistics statistics) {
+        this.reads = reads;
+        this.writes = writes;
+        this.transactions = transactions;
+        this.feed = feed;
+        this.statistics = statistics;
+    }
+
+    /** Runs one statement that has passed {@link SchemaChecks}. */
+    void run(RequestContext call, ParsedStatement statement, AnswerCounter answers) throws IOException {
+        Session session = call.session();
+        session.set(statement, reads.settingsOfCluster(), session.isInTransaction());
+        switch (statement.kind()) {
+            case READ, LOCAL_READ -> read(call, statement, answers);
+            case WRITE, TEMPORARY -> write(call, statement, answers);
+            case CONTROL -> control(call, statement, answers);
+            case SETTING -> setting(call, statement, answers);
+            case CHANGES -> changes(call, statement, answers);
+            case NOTHING -> answers.nothing();
+            case REFUSED ->
+                answers.failed(statement.text().code(), statement.text().refusal());
+        }
+    }
+
+    /** Runs statements that {@link io.lightraft.sql.plan.StepPlanner} has put together. */
+    void run(RequestContext call, Step step, AnswerCounter answers) throws IOException {
+        switch (step.kind()) {
+            case ENTRY -> writes.write(call, step, answers);
+            case SNAPSHOT -> reads.read(call, step, answers);
+            case TRANSACTION -> transactions.within(call, step, answers);
+            case ALONE -> run(call, step.statements().get(0), answers);
+        }
+    }
+
+    private void read(RequestContext call, ParsedStatement statement, AnswerCounter answers) throws IOException {
+        if (!call.session().isInTransaction()) {
+            reads.read(call, Step.of(statement), answers);
+            return;
+        }
+        String readOnly = statement.locks() ? whyReadOnly(call.session()) : null;
+        if (readOnly != null) {
+            answers.failed(SqlErrors.READONLY, READ_ONLY + readOnly + ", and FOR UPDATE takes the write lock");
+        } else {
+            transactions.within(call, Step.of(statement), answers);
+        }
+    }
+
+    private void write(RequestContext call, ParsedStatement statement, AnswerCounter answers) throws IOException {
+        String readOnly = whyReadOnly(call.session());
+        if (readOnly != null) {
+            answers.failed(SqlErrors.READONLY, READ_ONLY + readOnly);
+        } else if (call.session().isInTransaction()) {
+            transactions.within(call, Step.of(statement), answers);
+        } else if (statement.kind() == Kind.TEMPORARY) {
+            answers.failed(SqlErrors.REFUSED, TEMPORARY_OUTSIDE_TRANSACTION);
+        } else {
+            writes.write(call, Step.of(statement), answers);
+        }
+    }
+
+    private void control(RequestContext call, ParsedStatement statement, AnswerCounter answers) throws IOException {
+        boolean takesLock = !call.session().isInTransaction()
+                && statement.control().kind() == TransactionControl.Kind.BEGIN_IMMEDIATE;
+        String readOnly = takesLock ? whyReadOnly(call.session()) : null;
+        if (readOnly != null) {
+            answers.failed(SqlErrors.READONLY, READ_ONLY + readOnly);
+        } else {
+            transactions.control(call, Step.of(statement), answers);
+        }
+    }
+
+    private void setting(RequestContext call, ParsedStatement statement, AnswerCounter answers) throws IOException {
+        if (call.session().isInTransaction()) {
+            transactions.within(call, Step.of(statement), answers);
+        } else {
+            answers.nothing();
+        }
+    }
+
+    private void changes(RequestContext call, ParsedStatement statement, AnswerCounter answers) throws IOException {
+        if (call.session().isInTransaction()) {
+            answers.failed(SqlErrors.ERROR, ParsedStatement.CHANGES_NOT_ALONE);
+        } else {
+            feed.run(call, statement, answers);
+        }
+    }
+
+    /** Carries out a PRAGMA optimize among statements that have run. In a transaction it waits for the end. */
+    void optimizeIfAsked(RequestContext call, List<ParsedStatement> statements) throws IOException {
+        Session session = call.session();
+        for (ParsedStatement statement : statements) {
+            session.optimizePending |= statement.optimizes();
+        }
+        if (session.optimizePending && !session.isInTransaction()) {
+            session.optimizePending = false;
+            if (mayWrite(session)) {
+                statistics.update(call.options());
+            }
+        }
+    }
+
+    boolean mayWrite(Session session) {
+        return whyReadOnly(session) == null;
+    }
+
+    private @Nullable String whyReadOnly(Session session) {
+        OpenTransaction open = session.transaction;
+        if (session.isReadOnly()) {
+            return "this user may only read";
+        }
+        if (open != null && open.readOnly) {
+            return "the transaction is READONLY";
+        }
+        return reads.settings(session).has(Setting.QUERY_ONLY) ? "PRAGMA query_only is on" : null;
+    }
+}
