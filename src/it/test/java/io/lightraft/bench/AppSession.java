@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -28,11 +29,15 @@ final class AppSession implements AutoCloseable {
     long retries;
     long roundTrips;
 
+    /** Its number among the sessions of a measurement. */
+    final int number;
+
     private final Connection connection;
     private final long pauseNanos;
     private final boolean postgres;
 
-    AppSession(Connection connection, long pauseMicros) throws SQLException {
+    AppSession(Connection connection, int number, long pauseMicros) throws SQLException {
+        this.number = number;
         this.connection = connection;
         this.pauseNanos = pauseMicros * 1_000;
         this.postgres = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
@@ -78,6 +83,18 @@ final class AppSession implements AutoCloseable {
         }
     }
 
+    /** Runs a statement with several sets of values, in one round trip. */
+    void batch(String sql, List<Object[]> rows) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (Object[] values : rows) {
+                setValues(statement, values);
+                statement.addBatch();
+            }
+            beforeRoundTrip();
+            statement.executeBatch();
+        }
+    }
+
     /** Inserts a row, and returns its generated key. */
     long insert(String sql, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
@@ -110,11 +127,15 @@ final class AppSession implements AutoCloseable {
     }
 
     private PreparedStatement bind(PreparedStatement statement, Object... values) throws SQLException {
+        setValues(statement, values);
+        beforeRoundTrip();
+        return statement;
+    }
+
+    private static void setValues(PreparedStatement statement, Object... values) throws SQLException {
         for (int i = 0; i < values.length; i++) {
             statement.setObject(i + 1, values[i]);
         }
-        beforeRoundTrip();
-        return statement;
     }
 
     private void beforeRoundTrip() {

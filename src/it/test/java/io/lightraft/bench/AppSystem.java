@@ -8,7 +8,8 @@ enum AppSystem {
     DEFAULT("default mode", () -> JdbcCluster.lightraft("auto")),
     STARTER("starter, `begin=concurrent`", () -> new StarterCluster("concurrent")),
     STARTER_DEFAULT("starter, default mode", () -> new StarterCluster("auto")),
-    POSTGRES("PostgreSQL", PostgresCluster::new);
+    POSTGRES("PostgreSQL", () -> new PostgresCluster("read committed")),
+    POSTGRES_SERIALIZABLE("PostgreSQL, SERIALIZABLE", () -> new PostgresCluster("serializable"));
 
     final String title;
     final Callable<JdbcCluster> start;
@@ -16,5 +17,9 @@ enum AppSystem {
     AppSystem(String title, Callable<JdbcCluster> start) {
         this.title = title;
         this.start = start;
+    }
+
+    boolean isPostgres() {
+        return this == POSTGRES || this == POSTGRES_SERIALIZABLE;
     }
 }

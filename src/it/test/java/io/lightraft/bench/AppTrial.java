@@ -36,9 +36,9 @@ final class AppTrial {
     public static void main(String[] args) throws Exception {
         AppSystem system = AppSystem.valueOf(args[0]);
         // PostgreSQL has no JIT compiler to wait for.
-        int warmUpSeconds = system == AppSystem.POSTGRES ? Math.min(2, WARM_UP_SECONDS) : WARM_UP_SECONDS;
+        int warmUpSeconds = system.isPostgres() ? Math.min(2, WARM_UP_SECONDS) : WARM_UP_SECONDS;
         try (JdbcCluster cluster = system.start.call();
-                AppSession checker = new AppSession(cluster.connect(), 0)) {
+                AppSession checker = new AppSession(cluster.connect(), 0, 0)) {
             new AppTrial(cluster, checker)
                     .run(TransactionBenchmark.chosen("workloads", AppWorkload.class), warmUpSeconds);
         }
@@ -69,8 +69,9 @@ final class AppTrial {
         String commitCount = workload.commitCount;
         long countBefore = commitCount == null ? 0 : checker.select(commitCount);
         List<AppSession> sessions = new ArrayList<>();
-        for (int thread = 0; thread < THREADS; thread++) {
-            sessions.add(new AppSession(cluster.connect(), PAUSE_MICROS));
+        boolean isTpcc = workload == AppWorkload.TPCC;
+        for (int thread = 0; thread < (isTpcc ? Warehouses.TERMINALS : THREADS); thread++) {
+            sessions.add(new AppSession(cluster.connect(), thread, isTpcc ? 0 : PAUSE_MICROS));
         }
         List<CpuClock> nodes = cluster.processes().map(CpuClock::new).toList();
         CpuClock client = new CpuClock(ProcessHandle.current());
@@ -101,7 +102,7 @@ final class AppTrial {
     private static Load.Result load(AppWorkload workload, List<AppSession> sessions, int rampUpSeconds, int seconds)
             throws InterruptedException, SQLException {
         Queue<SQLException> failures = new ConcurrentLinkedQueue<>();
-        Load.Result result = Load.run(THREADS, rampUpSeconds, seconds, thread -> new Load.Client() {
+        Load.Result result = Load.run(sessions.size(), rampUpSeconds, seconds, thread -> new Load.Client() {
             @Override
             public void once(long n) throws IOException {
                 try {

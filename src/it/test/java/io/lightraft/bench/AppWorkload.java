@@ -12,7 +12,7 @@ enum AppWorkload {
     HOT("all read and update one row", (db, random) -> Shop.issueTicket(db), "SELECT issued FROM ticket"),
     SLOW("1 % wait 200 ms after a write", Shop::checkOut, "SELECT sum(version) FROM customer"),
     FIND("one read", Shop::find, null),
-    TPCC("a mix like TPC-C", Warehouses::mix, null);
+    TPCC("a mix like TPC-C; 8 terminals, no pause", Warehouses::mix, null);
 
     final String description;
     final AppSession.Body body;

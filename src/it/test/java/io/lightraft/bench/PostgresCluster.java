@@ -32,7 +32,7 @@ final class PostgresCluster implements JdbcCluster {
     private final Path directory = Files.createTempDirectory("postgres-benchmark-");
     private final List<ProcessHandle> servers = new CopyOnWriteArrayList<>();
 
-    PostgresCluster() throws IOException {
+    PostgresCluster(String isolation) throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> servers.forEach(ProcessHandle::destroy)));
         if (ROOT) {
             Files.setOwner(
@@ -40,12 +40,14 @@ final class PostgresCluster implements JdbcCluster {
                     directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
         }
         run("initdb", "--pgdata=node0", "--username=postgres", "--auth=trust", "--no-sync");
-        Files.writeString(directory.resolve("node0/postgresql.conf"), """
+        Files.writeString(
+                directory.resolve("node0/postgresql.conf"), """
                 listen_addresses = '127.0.0.1'
                 unix_socket_directories = ''
                 max_connections = 300
                 synchronous_standby_names = 'ANY 1 (*)'
-                """, StandardOpenOption.APPEND);
+                default_transaction_isolation = '%s'
+                """.formatted(isolation), StandardOpenOption.APPEND);
         start(0);
         for (int node = 1; node < MeasuredCluster.NODES; node++) {
             String primary = "--dbname=host=127.0.0.1 user=postgres port=" + PORT;

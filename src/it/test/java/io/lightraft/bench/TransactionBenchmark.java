@@ -21,7 +21,7 @@ final class TransactionBenchmark {
 
     public static void main(String[] args) throws Exception {
         List<AppSystem> systems = new ArrayList<>(chosen("systems", AppSystem.class));
-        if (!PostgresCluster.isAvailable() && systems.remove(AppSystem.POSTGRES)) {
+        if (!PostgresCluster.isAvailable() && systems.removeIf(AppSystem::isPostgres)) {
             System.err.println("PostgreSQL is left out. Install it, and add its JDBC driver to the class path.");
         }
         Map<String, Map<AppSystem, AppFigures>> rows = new LinkedHashMap<>();

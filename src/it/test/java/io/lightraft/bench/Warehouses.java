@@ -1,15 +1,20 @@
 package io.lightraft.bench;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The five transactions of TPC-C in its proportions, on four small warehouses. It is not TPC-C: rows are narrow, keys
- * are uniformly distributed, and there is no think time.
+ * The five transactions of TPC-C in its proportions, on two small warehouses. Each terminal has its own districts. It is
+ * not TPC-C: rows are narrow, keys are uniformly distributed, and there is no think time.
  */
 final class Warehouses {
 
-    private static final int WAREHOUSES = 4;
+    static final int TERMINALS = 8;
+
+    private static final int WAREHOUSES = 2;
+    private static final int TERMINALS_EACH = TERMINALS / WAREHOUSES;
     private static final int DISTRICTS_EACH = 10;
     private static final int BUYERS_EACH = 300;
     private static final int ITEMS = 10_000;
@@ -49,8 +54,11 @@ final class Warehouses {
     }
 
     static void mix(AppSession db, SplittableRandom random) throws SQLException {
-        int warehouse = random.nextInt(WAREHOUSES);
-        int district = warehouse * DISTRICTS_EACH + random.nextInt(DISTRICTS_EACH);
+        int warehouse = db.number / TERMINALS_EACH;
+        int place = db.number % TERMINALS_EACH;
+        int district = warehouse * DISTRICTS_EACH
+                + random.nextInt(
+                        place * DISTRICTS_EACH / TERMINALS_EACH, (place + 1) * DISTRICTS_EACH / TERMINALS_EACH);
         int buyer = district * BUYERS_EACH + random.nextInt(BUYERS_EACH);
         int percent = random.nextInt(100);
         if (percent < 45) {
@@ -74,15 +82,19 @@ final class Warehouses {
         db.update("UPDATE district SET last_order = ? WHERE id = ?", order, district);
         db.update("INSERT INTO orders(district, id, buyer) VALUES(?, ?, ?)", district, order, buyer);
         db.update("INSERT INTO new_order VALUES(?, ?)", district, order);
+        List<Object[]> stocks = new ArrayList<>();
+        List<Object[]> lines = new ArrayList<>();
         for (int item : Shop.ascending(random, random.nextInt(5, 16), ITEMS)) {
             int stock = warehouse * ITEMS + item;
             int quantity = random.nextInt(1, 11);
             long amount = quantity * db.select("SELECT price FROM item WHERE id = ?", item);
             long left = db.selectToUpdate("SELECT quantity FROM stock WHERE id = ?", stock) - quantity;
             long restocked = left < 10 ? left + 91 : left;
-            db.update("UPDATE stock SET quantity = ?, sold = sold + ? WHERE id = ?", restocked, quantity, stock);
-            db.update("INSERT INTO order_line VALUES(?, ?, ?, ?, ?, NULL)", district, order, stock, quantity, amount);
+            stocks.add(new Object[] {restocked, quantity, stock});
+            lines.add(new Object[] {district, order, stock, quantity, amount});
         }
+        db.batch("INSERT INTO order_line VALUES(?, ?, ?, ?, ?, NULL)", lines);
+        db.batch("UPDATE stock SET quantity = ?, sold = sold + ? WHERE id = ?", stocks);
     }
 
     private static void payment(AppSession db, int warehouse, int district, int buyer, int amount) throws SQLException {
