@@ -213,18 +213,19 @@ final class LiveTransaction {
             return null;
         }
         return run(known -> {
-            TransactionConnection reader = connections.begin(known.session, false);
-            borrowed = reader;
-            try {
-                reader.stopWhen(new WorkLimit(maxWork));
-                return known.readCommitted(reader, statement, text, inputs);
-            } finally {
-                synchronized (this) {
-                    borrowed = null;
-                }
-                connections.release(reader);
-            }
-        });
+                    TransactionConnection reader = connections.begin(known.session, false);
+                    borrowed = reader;
+                    try {
+                        reader.stopWhen(new WorkLimit(maxWork));
+                        return Optional.ofNullable(known.readCommitted(reader, statement, text, inputs));
+                    } finally {
+                        synchronized (this) {
+                            borrowed = null;
+                        }
+                        connections.release(reader);
+                    }
+                })
+                .orElse(null);
     }
 
     private StatementResult ran(Transcript known, StatementResult result) throws TransactionEndedException {
@@ -332,12 +333,11 @@ final class LiveTransaction {
         return endReason;
     }
 
-    private interface Action<T extends @Nullable Object> {
+    private interface Action<T> {
         T run(Transcript known) throws SQLException, TransactionLost, TransactionEndedException;
     }
 
-    private <T extends @Nullable Object> T run(Action<T> action)
-            throws SQLException, TransactionLost, TransactionEndedException {
+    private <T> T run(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
         try {
             return guarded(action);
         } finally {
@@ -345,8 +345,7 @@ final class LiveTransaction {
         }
     }
 
-    private <T extends @Nullable Object> T guarded(Action<T> action)
-            throws SQLException, TransactionLost, TransactionEndedException {
+    private <T> T guarded(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
         guard.lock();
         try {
             Transcript known = transcript;
