@@ -49,16 +49,19 @@ class ArchitectureTests {
             entry("node", Set.of("common", "raft", "node.storage", "node.transport")),
             entry("sql", Set.of("common", "node", "raft")), // Raft only for the membership that the api carries
             entry("backup", Set.of("common", "node", "node.storage", "raft", "sql")),
+            entry("load", Set.of("common", "node", "sql", "backup")),
             entry("server", Set.of("common", "node")),
             entry("server.access", Set.of("common", "node", "sql")),
             entry("server.format", Set.of()),
             entry(
                     "server.shell",
-                    Set.of("common", "node", "sql", "backup", "server", "server.access", "server.format")),
+                    Set.of("common", "node", "sql", "backup", "load", "server", "server.access", "server.format")),
             entry(
                     "server.tcp",
                     Set.of("common", "node", "sql", "server", "server.access", "server.format", "server.shell")),
-            entry("server.http", Set.of("common", "node", "sql", "backup", "server", "server.access", "server.format")),
+            entry(
+                    "server.http",
+                    Set.of("common", "node", "sql", "backup", "load", "server", "server.access", "server.format")),
             entry("server.hrana", Set.of("common", "node", "sql", "server", "server.access")),
             entry("server.changes", Set.of("common", "node", "sql", "server", "server.access")),
             entry("server.console", Set.of("common", "node", "sql", "server.access")),
@@ -354,7 +357,7 @@ class ArchitectureTests {
                         ROOT + "sql..",
                         ROOT + "backup.dump..",
                         ROOT + "backup.undo..",
-                        ROOT + "backup.imports..",
+                        ROOT + "load..",
                         ROOT + "node.storage..",
                         ROOT + "jdbc..",
                         ROOT + "embedded..")

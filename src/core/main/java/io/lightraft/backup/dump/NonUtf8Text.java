@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * Handles text values that are not valid UTF-8, which old programs have stored in databases. SQLite keeps their bytes
  * unchanged, and so does a statement that spells them in hexadecimal.
  */
-final class NonUtf8Text {
+public final class NonUtf8Text {
 
     private NonUtf8Text() {}
 
-    static boolean isUtf8(byte[] text) {
+    public static boolean isUtf8(byte[] text) {
         return StrictUtf8.decode(text) != null;
     }
 
@@ -30,7 +30,7 @@ final class NonUtf8Text {
      * Rewrites a statement so that its non-UTF-8 strings are spelled in hexadecimal. Returns null if a name is not
      * UTF-8.
      */
-    static @Nullable String rewrite(byte[] statement) {
+    public static @Nullable String rewrite(byte[] statement) {
         String characters = new String(statement, ISO_8859_1); // one character per byte
         SqlLexer lexer = new SqlLexer(characters);
         StringBuilder sql = new StringBuilder();

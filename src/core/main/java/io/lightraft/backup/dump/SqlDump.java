@@ -33,7 +33,10 @@ import org.sqlite.SQLiteConnection;
  * order would not restore, because full-text indexes refer to them. The other is {@code user_version}, which tells
  * applications which migrations have run.
  */
-final class SqlDump {
+public final class SqlDump {
+
+    /** A script reports to the user who loads it with a query whose only column has this name. */
+    public static final String REPORT_COLUMN = "lightraft_report";
 
     /**
      * Lists the tables to dump. Skips ANALYZE's samples: not every build of sqlite3 has a table for them, and ANALYZE
@@ -69,7 +72,7 @@ final class SqlDump {
      * @param only the names of the tables to dump; empty for the whole database
      * @throws ReplicaException.Rejected if one of the tables doesn't exist; nothing has been written then
      */
-    static void write(Path copy, List<String> only, OutputStream out) throws IOException {
+    public static void write(Path copy, List<String> only, OutputStream out) throws IOException {
         try (SQLiteConnection connection = SqliteConnections.openCopy(copy)) {
             new StandIns(connection, StandIns.Behavior.COPY).defineCollations();
             new SqlDump(connection, out).write(only);

@@ -6,7 +6,7 @@ import static io.lightraft.backup.undo.ChangedTable.ORPHAN;
 import static io.lightraft.backup.undo.ConflictChecks.NEEDS;
 import static io.lightraft.backup.undo.ConflictChecks.SKIPPED;
 
-import io.lightraft.backup.dump.Loads;
+import io.lightraft.backup.dump.SqlDump;
 import io.lightraft.backup.dump.SqlLiterals;
 import io.lightraft.backup.undo.Schema.Definition;
 import io.lightraft.backup.undo.Table.Column;
@@ -241,12 +241,12 @@ final class UndoScript {
     }
 
     private void finish() throws IOException {
-        statement("SELECT line AS " + Loads.REPORT_COLUMN + " FROM " + REPORT + " ORDER BY rowid LIMIT "
+        statement("SELECT line AS " + SqlDump.REPORT_COLUMN + " FROM " + REPORT + " ORDER BY rowid LIMIT "
                 + MAX_REPORTED_ROWS);
         statement("""
                 SELECT 'rows reversed: ' || (%1$s - count(*)) || ', already as before: ' || (count(*) - count(reason))
                   || ', skipped: ' || count(reason) || iif(count(reason) > %2$s, ' (the first %2$s are listed)', '')
-                  AS %3$s FROM %4$s""".formatted(plan.rows(), MAX_REPORTED_ROWS, Loads.REPORT_COLUMN, SKIPPED));
+                  AS %3$s FROM %4$s""".formatted(plan.rows(), MAX_REPORTED_ROWS, SqlDump.REPORT_COLUMN, SKIPPED));
         List<String> temporary = new ArrayList<>(List.of(GUARD, SKIPPED, NEEDS, REPORT));
         plan.changed.values().forEach(table -> temporary.addAll(List.of(table.oldRows(), table.newRows())));
         for (String table : temporary) {

@@ -1,7 +1,7 @@
 package io.lightraft.server.http;
 
 import io.lightraft.backup.dump.Backups;
-import io.lightraft.backup.dump.Loads;
+import io.lightraft.load.Loads;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;

@@ -1,10 +1,10 @@
 package io.lightraft.server.http;
 
-import io.lightraft.backup.dump.Loads;
-import io.lightraft.backup.dump.Loads.ReceivedDatabase;
-import io.lightraft.backup.imports.ImportOptions;
-import io.lightraft.backup.imports.ImportResult;
-import io.lightraft.backup.imports.Importer;
+import io.lightraft.load.Loads;
+import io.lightraft.load.Loads.ReceivedDatabase;
+import io.lightraft.load.imports.ImportOptions;
+import io.lightraft.load.imports.ImportResult;
+import io.lightraft.load.imports.Importer;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.sql.api.ReadLevel;

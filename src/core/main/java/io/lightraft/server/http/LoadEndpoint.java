@@ -1,7 +1,8 @@
 package io.lightraft.server.http;
 
-import io.lightraft.backup.dump.Loads;
-import io.lightraft.backup.dump.Loads.ReceivedDatabase;
+import io.lightraft.backup.dump.SqlDump;
+import io.lightraft.load.Loads;
+import io.lightraft.load.Loads.ReceivedDatabase;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.User;
@@ -108,7 +109,7 @@ record LoadEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endp
 
     private static void writeReport(List<String> report, ResultSink sink) throws IOException {
         if (!report.isEmpty()) {
-            sink.columns(List.of(new Column(Loads.REPORT_COLUMN, null)));
+            sink.columns(List.of(new Column(SqlDump.REPORT_COLUMN, null)));
             for (String line : report) {
                 sink.row(new Object[] {line});
             }

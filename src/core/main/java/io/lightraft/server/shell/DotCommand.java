@@ -1,6 +1,6 @@
 package io.lightraft.server.shell;
 
-import io.lightraft.backup.dump.ShellCommand;
+import io.lightraft.load.ShellCommand;
 import io.lightraft.server.access.Login;
 import io.lightraft.sql.text.SqlHead;
 import java.util.List;

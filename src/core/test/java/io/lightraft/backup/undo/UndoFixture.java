@@ -3,12 +3,12 @@ package io.lightraft.backup.undo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lightraft.backup.archive.Archive;
-import io.lightraft.backup.dump.DiskSpaceOnNodes;
-import io.lightraft.backup.dump.Loads;
-import io.lightraft.backup.imports.ImportOptions;
-import io.lightraft.backup.imports.Importer;
 import io.lightraft.backup.restore.RestoreProgress;
 import io.lightraft.backup.save.SavedCluster;
+import io.lightraft.load.DiskSpaceOnNodes;
+import io.lightraft.load.Loads;
+import io.lightraft.load.imports.ImportOptions;
+import io.lightraft.load.imports.Importer;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;

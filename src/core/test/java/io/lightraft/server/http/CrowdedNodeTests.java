@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.backup.dump.Backups;
-import io.lightraft.backup.dump.DiskSpaceOnNodes;
-import io.lightraft.backup.dump.Loads;
 import io.lightraft.common.NodeId;
+import io.lightraft.load.DiskSpaceOnNodes;
+import io.lightraft.load.Loads;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;

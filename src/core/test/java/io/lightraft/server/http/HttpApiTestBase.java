@@ -1,9 +1,9 @@
 package io.lightraft.server.http;
 
 import io.lightraft.backup.dump.Backups;
-import io.lightraft.backup.dump.DiskSpaceOnNodes;
-import io.lightraft.backup.dump.Loads;
 import io.lightraft.common.NodeId;
+import io.lightraft.load.DiskSpaceOnNodes;
+import io.lightraft.load.Loads;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.RequestMemory;

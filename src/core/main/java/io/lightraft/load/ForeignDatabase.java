@@ -1,0 +1,166 @@
+package io.lightraft.load;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.Session;
+import io.lightraft.sql.apply.DatabaseCopies;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.function.DeterministicFunctions;
+import io.lightraft.sql.function.LongTextFunctions;
+import io.lightraft.sql.function.NodeFunctions;
+import io.lightraft.sql.text.SqlText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * Prepares a SQLite file from elsewhere for the cluster. It repairs what could stop a node at a later entry, or refuses the
+ * file, and reports what only makes a table unusable. Every node gets the file as it is afterwards. Confined to the
+ * request.
+ */
+final class ForeignDatabase {
+
+    private static final Logger log = LoggerFactory.getLogger(ForeignDatabase.class);
+
+    private final Path file;
+    private final Session session;
+    private final ClusterLimits limits;
+    private final Rules rules;
+    private final List<String> notes = new ArrayList<>();
+    private final List<DeterministicFunctions> functions = new ArrayList<>();
+
+    /**
+     * Creates the preparation for one file.
+     *
+     * @param session the session through which it can be cancelled
+     * @param rules the rules in force on all nodes
+     */
+    ForeignDatabase(Path file, Session session, ClusterLimits limits, Rules rules) {
+        this.file = file;
+        this.session = session;
+        this.limits = limits;
+        this.rules = rules;
+    }
+
+    /**
+     * Checks and repairs the file in place.
+     *
+     * @param madeHere whether SQLite has just built the file from a script, so that its pages need no check
+     * @return notes for the user on what was repaired and what can't be used
+     * @throws ReplicaException.Rejected if the cluster could not run with this file
+     */
+    List<String> prepare(boolean madeHere) {
+        try {
+            checkText();
+            try (SQLiteConnection connection = openAlone()) {
+                JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
+                new SchemaRepair(connection, jdbc, notes).run();
+            }
+            DatabaseCopies.removeInternalTables(file);
+            if (!madeHere) {
+                new IntegrityCheck(this::openAlone, notes).run();
+            }
+            openAsNodesDo();
+            notes.replaceAll(note -> note.replaceAll("\\p{Cntrl}", "?")); // names may hold anything
+            notes.forEach(note -> log.info("Note on the database being loaded: {}", note));
+            return notes;
+        } catch (IOException | SQLException | DataAccessException e) {
+            throw new ReplicaException.Rejected("the " + (madeHere ? "SQL script" : "SQLite file")
+                    + " can't be loaded: " + NodeFault.reason(e) + ". Nothing was changed.");
+        } finally {
+            session.setCanceller(null);
+            closeFunctions();
+        }
+    }
+
+    private void closeFunctions() {
+        for (DeterministicFunctions some : functions) {
+            try {
+                some.close();
+            } catch (SQLException e) {
+                log.warn("Can't remove the SQL functions of a connection: {}", SqlErrors.message(e));
+            }
+        }
+    }
+
+    private void checkText() throws SQLException, IOException {
+        try (SQLiteConnection connection = SqliteConnections.openCopy(file)) {
+            JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
+            if (!"UTF-8".equals(jdbc.queryForObject("PRAGMA encoding", String.class))) {
+                throw new IOException(
+                        "UTF-16 databases are not supported. Export it with sqlite3's .dump, and load that");
+            }
+            if (jdbc
+                    .queryForList(
+                            "SELECT sql FROM sqlite_schema WHERE sql NOT NULL AND name NOT LIKE"
+                                    + " '\\_lightraft\\_%' ESCAPE '\\'",
+                            String.class)
+                    .stream()
+                    .anyMatch(SqlText::namesSecrets)) {
+                throw new IOException("its schema refers to _lightraft_registry, which is reserved");
+            }
+        }
+    }
+
+    /** Opens the file with the SQL functions that nodes use, since an index may hold their results. */
+    private SQLiteConnection openAlone() throws SQLException {
+        SQLiteConnection connection = SqliteConnections.openNew(file, limits);
+        try {
+            addFunctions(connection);
+            // The integrity check evaluates indexes, and SQLite's built-in functions can't be interrupted.
+            LongTextFunctions.replaceAllButLike(connection, limits.maxValueBytes());
+            LongTextFunctions.replaceLike(connection);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private void addFunctions(SQLiteConnection connection) throws SQLException {
+        DeterministicFunctions ofNodes = new DeterministicFunctions(connection, limits.maxValueBytes(), rules);
+        functions.add(ofNodes);
+        ofNodes.use(System.currentTimeMillis(), 0, 0);
+        session.setCanceller(() -> SqliteConnections.interrupt(connection));
+    }
+
+    /**
+     * Opens the file with a node's settings. A file that SQLite can't open that way would keep all nodes from starting.
+     */
+    private void openAsNodesDo() throws SQLException, IOException {
+        try (WriteConnection writer = new WriteConnection(file, limits)) {
+            addFunctions(writer.connection());
+            new NodeFunctions(writer.connection());
+            writer.settings().use(Settings.NONE);
+            readSchema(writer);
+            notes.addAll(SchemaReview.of(writer.jdbc()));
+            if (!rules.allowsLikeInSchema()) {
+                writer.execute("PRAGMA case_sensitive_like = 0");
+                readSchema(writer);
+            }
+        } catch (SQLException e) {
+            if (!rules.allowsLikeInSchema() && SqlErrors.message(e).contains("non-deterministic")) {
+                throw new IOException("its schema has LIKE in an index or a generated column, and a node of the cluster"
+                        + " runs an older release that does not support that. Upgrade all nodes first");
+            }
+            throw e;
+        }
+    }
+
+    private static void readSchema(WriteConnection writer) throws SQLException {
+        writer.execute("PRAGMA writable_schema = RESET");
+        writer.number("SELECT count(*) FROM sqlite_schema");
+    }
+}

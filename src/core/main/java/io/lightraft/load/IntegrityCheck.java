@@ -1,0 +1,175 @@
+package io.lightraft.load;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.StandIns;
+import io.lightraft.sql.text.Token;
+import java.io.IOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * Checks all pages, rows and indexes of a database from elsewhere. Rebuilds indexes that don't match their tables,
+ * because a node stops when it deletes a row that is missing from an index. Confined to the request.
+ *
+ * @param notes receives notes on what was repaired and what can't be used
+ */
+record IntegrityCheck(Connections connections, List<String> notes) {
+
+    private static final Pattern OF_INDEX =
+            Pattern.compile("(a row|rowid|non-unique|wrong|unchecked) .* index (?<name>.*)");
+    private static final String REPEATS = "non-unique";
+    private static final String WRONG_COUNT = "wrong # of entries in index ";
+    /** Begins a message of our own, about an index that SQLite's check did not get through. */
+    private static final String UNCHECKED = "unchecked entries in index ";
+
+    /** Matches messages about rows that violate their table's definition, because it was changed later. */
+    private static final Pattern OF_VALUES = Pattern.compile("(NULL|\\S+) value in .*|CHECK constraint failed in .*");
+
+    private static final int USUAL_LIMIT = 100;
+
+    private static final String TABLES = "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0";
+    private static final String INDEXES =
+            "SELECT name FROM sqlite_schema WHERE type = 'index' AND tbl_name = ? COLLATE NOCASE";
+
+    /** Opens a new connection to the database, set up like a node's, for a single use. */
+    interface Connections {
+        SQLiteConnection open() throws SQLException;
+    }
+
+    /**
+     * Checks the database and rebuilds broken indexes.
+     *
+     * @throws IOException if the damage can't be repaired
+     */
+    void run() throws SQLException, IOException {
+        Set<String> seen = new HashSet<>();
+        while (true) {
+            Set<String> complaints = complaints();
+            Map<String, String> indexes = new LinkedHashMap<>();
+            for (String complaint : complaints) {
+                Matcher ofIndex = OF_INDEX.matcher(complaint);
+                if (ofIndex.matches()) {
+                    indexes.merge(ofIndex.group("name"), complaint, (a, b) -> a.startsWith(REPEATS) ? b : a);
+                } else if (!OF_VALUES.matcher(complaint).matches()) {
+                    throw new IOException("it is damaged: " + complaint
+                            + ". Run sqlite3's .recover on it, and load the SQL that it writes");
+                }
+            }
+            indexes.keySet().removeAll(seen);
+            if (indexes.isEmpty()) {
+                complaints.stream()
+                        .filter(complaint -> OF_VALUES.matcher(complaint).matches())
+                        .forEach(complaint -> notes.add("some rows violate their table's constraints: " + complaint));
+                return;
+            }
+            rebuild(indexes, complaints);
+            seen.addAll(indexes.keySet());
+        }
+    }
+
+    /** Returns the distinct messages of SQLite's integrity check, without row numbers. */
+    private Set<String> complaints() throws SQLException {
+        try (SQLiteConnection connection = connections.open()) {
+            StandIns standIns = new StandIns(connection, StandIns.Behavior.GUESS);
+            Set<String> kinds = new LinkedHashSet<>();
+            try {
+                standIns.run(() -> kinds.addAll(ofWholeFile(connection)));
+            } catch (SQLException e) {
+                if (!SqlErrors.isDeterministic(e)) {
+                    throw e;
+                }
+                // A virtual table can't be opened, e.g. its tokenizer is missing.
+                standIns.run(() -> kinds.addAll(ofOrdinaryTables(connection)));
+            }
+            return kinds;
+        }
+    }
+
+    /** Checks each table alone. SQLite then always stops at the usual limit, so indexes may remain unchecked. */
+    private static Set<String> ofOrdinaryTables(SQLiteConnection connection) throws SQLException {
+        Set<String> kinds = new LinkedHashSet<>();
+        JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
+        for (String table : jdbc.queryForList(TABLES, String.class)) {
+            if (ask(connection, Token.literal(table), kinds) >= USUAL_LIMIT) {
+                jdbc.queryForList(INDEXES, String.class, table).forEach(index -> kinds.add(UNCHECKED + index));
+            }
+        }
+        return kinds;
+    }
+
+    private static Set<String> ofWholeFile(SQLiteConnection connection) throws SQLException {
+        Set<String> kinds = new LinkedHashSet<>();
+        // Try with a limit first: a damaged b-tree may produce more messages than fit in memory.
+        if (ask(connection, "" + USUAL_LIMIT, kinds) >= USUAL_LIMIT
+                && kinds.stream().allMatch(IntegrityCheck::isOfRows)) {
+            ask(connection, "" + Integer.MAX_VALUE, kinds);
+        }
+        return kinds;
+    }
+
+    private static boolean isOfRows(String complaint) {
+        return OF_INDEX.matcher(complaint).matches()
+                || OF_VALUES.matcher(complaint).matches();
+    }
+
+    /**
+     * Adds the messages of one integrity check to {@code kinds}, and returns how many there were.
+     *
+     * @param what a limit for the whole file, or a table's name as a literal; SQLite can't take both
+     */
+    private static int ask(SQLiteConnection connection, String what, Set<String> kinds) throws SQLException {
+        int count = 0;
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("PRAGMA integrity_check(" + what + ")")) {
+            while (rows.next()) {
+                kinds.add(rows.getString(1).replaceFirst("\\brow \\d+", "a row"));
+                count++;
+            }
+        }
+        kinds.remove("ok");
+        return count;
+    }
+
+    private void rebuild(Map<String, String> indexes, Set<String> complaints) throws SQLException, IOException {
+        try (SQLiteConnection connection = connections.open()) {
+            for (Map.Entry<String, String> index : indexes.entrySet()) {
+                String name = Token.quoted(index.getKey());
+                String reason =
+                        index.getValue().startsWith(UNCHECKED) ? "couldn't be checked" : "didn't match its table";
+                try {
+                    SqliteConnections.execute(connection, "REINDEX " + name);
+                    notes.add("the index " + name + " " + reason + ", and was rebuilt");
+                } catch (SQLException e) {
+                    String why = SqlErrors.message(e);
+                    boolean repeats = SqlErrors.isPrimary(e, SqlErrors.CONSTRAINT);
+                    if (repeats && !index.getValue().startsWith(REPEATS)) {
+                        throw new IOException("the index " + name
+                                + " doesn't match its table, and can't be rebuilt: " + why
+                                + ". Remove the duplicate rows, and load it again");
+                    } else if (repeats) {
+                        notes.add("the index " + name + " is unique, but its table has duplicate rows: " + why);
+                    } else if (!StandIns.isMissing(e)) {
+                        throw e;
+                    } else if (complaints.contains(WRONG_COUNT + index.getKey())) {
+                        // Queries such as count(*) would still read it. libSQL keeps its vector indexes empty.
+                        SqliteConnections.execute(connection, "DROP INDEX " + name);
+                        notes.add("the index " + name
+                                + " was left out: it doesn't match its table, and can't be rebuilt (" + why + ")");
+                    } // else it has an entry for each row, and no node can write to its table
+                }
+            }
+        }
+    }
+}

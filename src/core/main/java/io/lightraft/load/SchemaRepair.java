@@ -1,0 +1,215 @@
+package io.lightraft.load;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.Token;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * Removes from a schema whatever would stop a node at a later write, or make nodes differ: objects that touch
+ * Lightraft's own tables or the shadow tables of a virtual table. Also rebuilds or refuses damaged virtual tables.
+ * Confined to the request.
+ *
+ * @param notes receives notes on what was changed and what can't be used
+ */
+record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String> notes) {
+
+    private static final String OBJECTS =
+            "SELECT type, name, tbl_name, sql FROM sqlite_schema WHERE sql NOT NULL ORDER BY rowid DESC";
+    /** The largest rowid. Once a table has it, SQLite picks new rowids at random. */
+    private static final long LARGEST_ROWID = Long.MAX_VALUE;
+
+    /**
+     * Checks every object of the schema, and repairs what it can.
+     *
+     * @throws IOException if something can't be repaired
+     */
+    void run() throws SQLException, IOException {
+        Rowids.lowerInSystemTables(connection);
+        List<Map<String, Object>> objects = jdbc.queryForList(OBJECTS);
+        boolean hasVirtualTables = objects.stream().anyMatch(SchemaRepair::isVirtual);
+        for (Map<String, Object> object : objects) {
+            String type = text(object, "type");
+            String name = text(object, "name");
+            String table = text(object, "tbl_name");
+            boolean isTable = type.equals("table");
+            if (!isTable && namesReserved(name, text(object, "sql")) && (type.equals("view") || !isReserved(table))) {
+                leaveOut(type, name, "it refers to Lightraft's own tables");
+            } else if (!isTable
+                    && hasVirtualTables
+                    && ShadowTables.complaint(connection, text(object, "sql")) != null) {
+                leaveOut(type, name, "it modifies a shadow table of a virtual table");
+            } else if (type.equals("trigger") || type.equals("view")) {
+                checkWhatItReads(type, name, SqlText.parse(text(object, "sql")));
+            } else if (isVirtual(object)) {
+                checkVirtual(name);
+            } else if (isTable && !isReserved(name)) {
+                checkLargestRowid(name, text(object, "sql"));
+            }
+        }
+    }
+
+    private static String text(Map<String, Object> object, String column) {
+        return String.valueOf(object.get(column));
+    }
+
+    private static boolean isVirtual(Map<String, Object> object) {
+        return text(object, "sql").regionMatches(true, 0, "CREATE VIRTUAL", 0, 14);
+    }
+
+    private static boolean isReserved(String name) {
+        return name.regionMatches(true, 0, SqlText.RESERVED_PREFIX, 0, SqlText.RESERVED_PREFIX.length());
+    }
+
+    /** Whether an object has a reserved name, or is a trigger that mentions one. A view may read any table. */
+    private static boolean namesReserved(String name, String sql) {
+        return isReserved(name)
+                || sql.regionMatches(true, 0, "CREATE TRIGGER", 0, 14)
+                        && SqlLexer.tokens(sql).stream().anyMatch(token -> isReserved(token.text()));
+    }
+
+    private void checkWhatItReads(String type, String name, SqlText definition) throws SQLException {
+        if (definition.kind() != Kind.REFUSED) {
+            return;
+        }
+        if (type.equals("trigger")) {
+            leaveOut(type, name, definition.refusal());
+        } else {
+            notes.add("the view " + Token.quoted(name) + " can't be used in a write: " + definition.refusal());
+        }
+    }
+
+    private void leaveOut(String type, String name, String why) throws SQLException {
+        SqliteConnections.execute(connection, "DROP " + type + " " + Token.quoted(name));
+        notes.add("the " + type + " " + Token.quoted(name) + " was left out: " + why);
+    }
+
+    private void checkVirtual(String name) throws SQLException, IOException {
+        String table = Token.quoted(name);
+        String values;
+        try {
+            values =
+                    String.join(",", jdbc.queryForList("SELECT '''1''' FROM pragma_table_info(?)", String.class, name));
+        } catch (DataAccessException e) {
+            String why = NodeFault.reason(e);
+            if (!why.startsWith("no such module")) { // SchemaReview reports that
+                notes.add("the virtual table " + table + " can't be opened: " + why);
+            }
+            return;
+        }
+        List<String> writes = List.of(
+                "INSERT INTO " + table + " VALUES(" + values + ")",
+                "DELETE FROM " + table + " WHERE rowid = (SELECT rowid FROM " + table + " LIMIT 1)");
+        String verdict = complaint(name);
+        String damage = damage(writes);
+        if (verdict == null && damage == null) {
+            return;
+        }
+        if (tryRebuild(table) && complaint(name) == null && damage(writes) == null) {
+            notes.add("the index of the full-text table " + table + " didn't match its rows, and was rebuilt");
+        } else if (damage != null) {
+            throw new IOException("its virtual table " + table + " is damaged (" + (verdict == null ? damage : verdict)
+                    + "). Drop or recreate it, and load the file again");
+        } else {
+            notes.add("the virtual table " + table + " is damaged: " + verdict);
+        }
+    }
+
+    private @Nullable String complaint(String table) {
+        try {
+            String verdict = jdbc.queryForList("PRAGMA integrity_check(" + Token.literal(table) + ")", String.class)
+                    .get(0);
+            return verdict.equals("ok") ? null : verdict;
+        } catch (DataAccessException e) {
+            return NodeFault.reason(e);
+        }
+    }
+
+    private boolean tryRebuild(String table) throws SQLException {
+        return attempt("INSERT INTO " + table + "(" + table + ") VALUES('rebuild')");
+    }
+
+    /** Tries the writes and rolls them back. Returns the error that would stop a node, or null if there is none. */
+    private @Nullable String damage(List<String> writes) throws SQLException {
+        for (String write : writes) {
+            SqliteConnections.execute(connection, "BEGIN");
+            boolean done = false;
+            try {
+                SqliteConnections.execute(connection, write);
+                done = true;
+                SqliteConnections.execute(connection, "SAVEPOINT written"); // makes full-text tables flush to the file
+            } catch (SQLException e) {
+                if (done || SqlErrors.isDamagedFile(e)) {
+                    return SqlErrors.message(e);
+                } // else it is an ordinary error, such as a duplicate key
+            } finally {
+                SqliteConnections.execute(connection, "ROLLBACK");
+            }
+        }
+        return null;
+    }
+
+    /** Runs a write in its own transaction. Returns false if it failed and was rolled back. */
+    private boolean attempt(String write) throws SQLException {
+        SqliteConnections.execute(connection, "BEGIN");
+        try {
+            SqliteConnections.execute(connection, write);
+            SqliteConnections.execute(connection, "COMMIT");
+            return true;
+        } catch (SQLException e) {
+            SqliteConnections.execute(connection, "ROLLBACK");
+            return false;
+        }
+    }
+
+    private void checkLargestRowid(String table, String sql) throws SQLException {
+        List<Map<String, Object>> columns = jdbc.queryForList("SELECT name, type, pk FROM pragma_table_info(?)", table);
+        String rowid = Rowids.name(connection, "main", table);
+        if (rowid == null || AsciiCase.contains(sql, "autoincrement") || !has(table, rowid)) {
+            return;
+        }
+        boolean isKey = columns.stream()
+                .anyMatch(
+                        column -> !text(column, "pk").equals("0") && "INTEGER".equalsIgnoreCase(text(column, "type")));
+        boolean fires = SqliteConnections.number(
+                        jdbc,
+                        "SELECT count(*) FROM sqlite_schema WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE",
+                        table)
+                > 0;
+        String renumber = "UPDATE " + Token.quoted(table) + " SET " + rowid + " = (SELECT coalesce(max(" + rowid
+                + "), 0) + 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " < " + LARGEST_ROWID + ") WHERE "
+                + rowid
+                + " = " + LARGEST_ROWID;
+        if (isKey || fires || !attempt(renumber)) {
+            notes.add("the table " + Token.quoted(table) + " has a row with the largest rowid, " + LARGEST_ROWID
+                    + ", after which SQLite picks rowids at random: give that row a smaller one");
+        } else {
+            notes.add("a row of the table " + Token.quoted(table)
+                    + " had the largest rowid possible, and was given a smaller one");
+        }
+    }
+
+    private boolean has(String table, String rowid) {
+        try {
+            return !jdbc.queryForList(
+                            "SELECT 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " = " + LARGEST_ROWID)
+                    .isEmpty();
+        } catch (DataAccessException e) {
+            return false; // the table has no rowids
+        }
+    }
+}

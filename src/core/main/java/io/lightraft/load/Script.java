@@ -1,0 +1,277 @@
+package io.lightraft.load;
+
+import io.lightraft.backup.dump.NonUtf8Text;
+import io.lightraft.common.StrictUtf8;
+import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.StatementScanner;
+import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.TransactionControl;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.FastByteArrayOutputStream;
+
+/** Reads the statements of a text of any length, one after the other. */
+final class Script {
+
+    private static final String CREATE_TABLE = "CREATE TABLE ";
+
+    private final ScriptInput text;
+    private final int longest;
+    private final StatementScanner scanner = new StatementScanner();
+    /** The names of the virtual tables that the script has created so far. */
+    private final Set<String> virtualTables = new HashSet<>();
+
+    private byte[] chunk = new byte[0];
+    /** The last byte of the previous chunk. */
+    private byte lastOfChunk = '\n';
+
+    private int next;
+    /** The number of newlines before {@link #next}. {@link #newlinesBefore} counts those before the last statement. */
+    private int newlines;
+
+    private int newlinesBefore;
+    private int line = 1;
+    private boolean isEmpty = true;
+    /** The line of the first statement that is not valid UTF-8; 0 if there is none. */
+    private int firstNonUtf8Line;
+
+    /** Names the first command that would have saved data outside the database; null if there is none. */
+    private @Nullable String unsaved;
+
+    private final List<String> notes = new ArrayList<>();
+
+    /**
+     * Opens a script.
+     *
+     * @param text the SQL text, of any length
+     * @param longest the maximum length of a statement, in bytes
+     */
+    Script(InputStream text, int longest) throws IOException {
+        this.text = new ScriptInput(text);
+        this.longest = longest;
+    }
+
+    /**
+     * Returns the next statement, without leading comments and without its semicolon, or null at the end.
+     *
+     * @throws SqlFailure also if the script has no statement at all, since loading it would empty the database
+     */
+    @Nullable
+    String next() throws IOException {
+        String sql = nextOfAll();
+        while (sql != null && createsTableOfSqlite(sql)) {
+            sql = nextOfAll();
+        }
+        if (sql == null && isEmpty) {
+            throw failure(SqlErrors.ERROR, "the script contains no statement");
+        }
+        isEmpty = false;
+        if (sql != null && unsaved != null && SqlText.parse(sql).kind() == SqlText.Kind.WRITE) {
+            throw failure(
+                    SqlErrors.REFUSED,
+                    "this write may depend on the skipped " + unsaved + ", but a node can't write your files."
+                            + " Save the data with the backup command, and remove that line");
+        }
+        return sql == null ? null : unlessShadowTable(sql);
+    }
+
+    /**
+     * Whether a statement creates a table that SQLite creates itself, such as sqlite_sequence. sqlite3's {@code
+     * .schema} prints those too; when sqlite3 reads them back, it continues after the error.
+     */
+    private static boolean createsTableOfSqlite(String sql) {
+        return startsWith(sql, CREATE_TABLE) && table(sql).startsWith("sqlite_");
+    }
+
+    /**
+     * Adds IF NOT EXISTS where a virtual table may have created the table already, as {@code .schema} prints shadow
+     * tables too. The name alone doesn't tell: which ones there are depends on the module and its options.
+     */
+    private String unlessShadowTable(String sql) {
+        if (startsWith(sql, "CREATE VIRTUAL ")) {
+            virtualTables.add(table(sql));
+        }
+        if (!startsWith(sql, CREATE_TABLE)) {
+            return sql;
+        }
+        String table = table(sql);
+        if (!ShadowTables.isSuspect(table) || !virtualTables.contains(table.substring(0, table.lastIndexOf('_')))) {
+            return sql;
+        }
+        String rest = sql.substring(CREATE_TABLE.length());
+        Token first = new SqlLexer(rest).next();
+        return first != null && first.isWord("IF") ? sql : CREATE_TABLE + "IF NOT EXISTS " + rest;
+    }
+
+    private static boolean startsWith(String sql, String words) {
+        return sql.regionMatches(true, 0, words, 0, words.length());
+    }
+
+    private static String table(String sql) {
+        String table = SqlHead.of(sql).table();
+        return table == null ? "" : table.toLowerCase(Locale.ROOT);
+    }
+
+    private @Nullable String nextOfAll() throws IOException {
+        newlinesBefore = newlines;
+        FastByteArrayOutputStream bytes = new FastByteArrayOutputStream(256);
+        while (next < chunk.length || readChunk()) {
+            int start = next;
+            boolean ends = false;
+            boolean isCommand = false;
+            while (next < chunk.length && !ends && !isCommand) {
+                byte c = chunk[next];
+                isCommand = (c == '.' || c == '#') && beginsLine() && !scanner.hasBegun() && !scanner.isWithinComment();
+                if (!isCommand) {
+                    next++;
+                    newlines += c == '\n' ? 1 : 0;
+                    ends = scanner.endsAt(c);
+                }
+            }
+            bytes.write(chunk, start, next - start - (ends ? 1 : 0));
+            if (isCommand) {
+                runCommand();
+            }
+            if (bytes.size() > longest) {
+                throw failure(SqlErrors.TOO_BIG, "a statement is longer than " + longest + " bytes (statementBytes)");
+            }
+            if (ends && scanner.hasBegun()) {
+                return decode(bytes.toByteArray());
+            }
+            if (ends) {
+                bytes.reset();
+                newlinesBefore = newlines;
+            }
+        }
+        return bytes.size() > 0 && scanner.hasBegun() ? decode(bytes.toByteArray()) : null;
+    }
+
+    private boolean beginsLine() {
+        return (next == 0 ? lastOfChunk : chunk[next - 1]) == '\n';
+    }
+
+    private boolean readChunk() throws IOException {
+        lastOfChunk = chunk.length > 0 ? chunk[chunk.length - 1] : lastOfChunk;
+        chunk = text.next();
+        next = 0;
+        return chunk.length > 0;
+    }
+
+    /** Reads and handles the rest of a line that is a dot command of sqlite3, or a comment starting with {@code #}. */
+    private void runCommand() throws IOException {
+        FastByteArrayOutputStream bytes = new FastByteArrayOutputStream(64);
+        while ((next < chunk.length || readChunk()) && chunk[next] != '\n') {
+            bytes.write(chunk[next++]);
+        }
+        String command = bytes.toString().strip();
+        String name = ShellCommand.name(command);
+        if (command.startsWith("#")) {
+            return;
+        }
+        switch (ShellCommand.of(command)) {
+            case IGNORED -> {}
+            case SAVES -> {
+                if (unsaved == null) {
+                    unsaved = name + " in line " + (1 + newlines);
+                }
+            }
+            case ENDS -> {
+                text.end();
+                chunk = new byte[0];
+            }
+            case REFUSED, UNKNOWN ->
+                throw failure(
+                        SqlErrors.REFUSED,
+                        name + " is a command of the sqlite3 shell that is not supported, and later"
+                                + " statements may depend on it. Run the script with sqlite3, and load the"
+                                + " resulting database file",
+                        1 + newlines);
+        }
+    }
+
+    private String decode(byte[] bytes) {
+        line = 1 + newlinesBefore;
+        String all = StrictUtf8.decode(bytes);
+        boolean isOld = all == null;
+        if (all == null) {
+            all = NonUtf8Text.rewrite(bytes);
+        }
+        if (all == null) {
+            throw failure(
+                    SqlErrors.ERROR,
+                    "a name is not in UTF-8. Convert the script, for example with iconv, or load the"
+                            + " database file instead");
+        }
+        Token first = new SqlLexer(all).next();
+        int start = first == null ? 0 : first.start();
+        for (int i = 0; i < start; i++) {
+            line += all.charAt(i) == '\n' ? 1 : 0;
+        }
+        if (isOld && firstNonUtf8Line == 0) {
+            firstNonUtf8Line = line;
+        }
+        return all.substring(start);
+    }
+
+    void note(String note) {
+        notes.add(note);
+    }
+
+    /** Returns notes about the script, to show to the user after the load. */
+    List<String> notes() {
+        List<String> all = new ArrayList<>(notes);
+        if (firstNonUtf8Line > 0) {
+            all.add("some text is not in UTF-8, first in line " + firstNonUtf8Line + ", and was kept byte by byte, as"
+                    + " sqlite3 does. If all of it is in another encoding, convert it with iconv, and load it again");
+        }
+        if (unsaved != null) {
+            all.add("the " + unsaved + " was skipped, because a node can't write your files");
+        }
+        return all;
+    }
+
+    /**
+     * Parses the statement that was read last.
+     *
+     * @throws SqlFailure if the cluster refuses the statement, or if it is a ROLLBACK: that is how sqlite3 ends the
+     *     dump of a database that it found damaged
+     */
+    SqlText parse(String sql) {
+        SqlText parsed = SqlText.parse(sql);
+        if (parsed.kind() == SqlText.Kind.REFUSED) {
+            throw failure(parsed.code(), parsed.refusal());
+        }
+        if (parsed.control().kind() == TransactionControl.Kind.ROLLBACK) {
+            throw failure(SqlErrors.ABORT, "ROLLBACK is not allowed in a script that is loaded");
+        }
+        return parsed;
+    }
+
+    /** Returns the line on which the last statement began, counted from 1. */
+    int line() {
+        return line;
+    }
+
+    SqlFailure unfinished() {
+        return failure(SqlErrors.ERROR, "the last transaction has no COMMIT: the script may be truncated");
+    }
+
+    private SqlFailure failure(int code, String message) {
+        return failure(code, message, line);
+    }
+
+    static SqlFailure failure(int code, String message, int line) {
+        return new SqlFailure(code, message + " (line " + line + "). Nothing was changed.");
+    }
+}

@@ -1,0 +1,264 @@
+package io.lightraft.load;
+
+import io.lightraft.sql.Session;
+import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.StandIns;
+import io.lightraft.sql.function.DeterministicFunctions;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.QuerySize;
+import io.lightraft.sql.text.RelationSizes;
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.Token;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * Builds a database from a script with plain SQLite, next to the one in use. Statements that the cluster refuses are
+ * refused here too. Confined to the request.
+ */
+final class ScriptedDatabase {
+
+    private static final String INSERT = "INSERT INTO ";
+    private static final int MAX_CHARS_TOGETHER = 64 << 10;
+
+    private static final Pattern CREATES_VIEW =
+            Pattern.compile("CREATE\\s+(TEMP\\s+|TEMPORARY\\s+)?(VIEW|TRIGGER)\\b", Pattern.CASE_INSENSITIVE);
+
+    /** Whether an INSERT into a table may store what a function in the schema returns. A virtual column alone doesn't. */
+    private static final String STORES_COMPUTED_VALUES = """
+            SELECT EXISTS(SELECT 1 FROM pragma_table_xinfo(?1) WHERE hidden = 3 OR instr(dflt_value, '('))
+                OR EXISTS(SELECT 1 FROM sqlite_schema WHERE tbl_name = ?1 COLLATE NOCASE AND type <> 'table' AND sql NOT NULL)
+                OR EXISTS(SELECT 1 FROM pragma_index_list(?1) AS i, pragma_index_info(i.name) AS x, pragma_table_xinfo(?1) AS c
+                    WHERE c.cid = x.cid AND c.hidden)""";
+
+    private final SQLiteConnection connection;
+    private final Script script;
+    /** The sizes of the views and tables that the script has created. */
+    private final RelationSizes sizes = new RelationSizes(null, Map.of());
+    /** INSERTs waiting to run together, which loads a dump as fast as sqlite3 does. {@link #lines} has their lines. */
+    private final List<String> inserts = new ArrayList<>();
+
+    private final List<Integer> lines = new ArrayList<>();
+    private int characters;
+    /**
+     * Whether a definition may make an INSERT roll back the whole transaction. INSERTs then run one by one, since they
+     * could not be repeated to find the one that failed.
+     */
+    private boolean mayRollBack;
+
+    private ScriptedDatabase(SQLiteConnection connection, Script script) {
+        this.script = script;
+        this.connection = connection;
+    }
+
+    /**
+     * Runs a script in a new database file.
+     *
+     * @param file the file to create; it is unusable if this method fails
+     * @param session the session through which it can be cancelled
+     * @return the result of the last statement
+     * @throws SqlFailure at the first statement that fails
+     */
+    static StatementResult.Changed make(Path file, Script script, Session session, ClusterLimits limits)
+            throws IOException {
+        try (SQLiteConnection connection = SqliteConnections.openNew(file, limits);
+                DeterministicFunctions functions =
+                        new DeterministicFunctions(connection, limits.maxValueBytes(), Rules.NEWEST)) {
+            functions.use(
+                    System.currentTimeMillis(), ThreadLocalRandom.current().nextLong(), 0);
+            session.setCanceller(() -> SqliteConnections.interrupt(connection));
+            return new ScriptedDatabase(connection, script).run();
+        } catch (SQLException e) {
+            throw new IOException("can't build a database from the script: " + SqlErrors.message(e), e);
+        } finally {
+            session.setCanceller(null);
+        }
+    }
+
+    private StatementResult.Changed run() throws IOException, SQLException {
+        for (String sql = script.next(); sql != null; sql = script.next()) {
+            if (onlyInserts(sql)) {
+                insert(sql, script.line());
+                continue;
+            }
+            flushInserts();
+            SqlText text = script.parse(sql);
+            if (text.kind() != Kind.NOTHING) {
+                checkSize(text, script.line());
+                mayRollBack |= text.head().changesSchema() && AsciiCase.contains(sql, "rollback");
+                runUnlessOfNoSequence(text, script.line());
+                if (text.kind() == Kind.WRITE && text.head().isSchemaTable()) {
+                    SqliteConnections.execute(
+                            connection, "PRAGMA writable_schema = RESET"); // or SQLite keeps the old schema
+                    SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
+                }
+            }
+        }
+        flushInserts();
+        try {
+            SqliteConnections.execute(connection, "BEGIN");
+            SqliteConnections.execute(connection, "COMMIT");
+        } catch (SQLException e) {
+            throw script.unfinished();
+        }
+        try (PreparedStatement select = connection.prepareStatement("SELECT changes(), last_insert_rowid()");
+                ResultSet row = select.executeQuery()) {
+            return new StatementResult.Changed(row.getLong(1), row.getLong(2));
+        }
+    }
+
+    /**
+     * Runs a statement, unless it empties a sqlite_sequence that doesn't exist. A dump has such a statement if its
+     * database once had an AUTOINCREMENT table.
+     */
+    private void runUnlessOfNoSequence(SqlText text, int line) throws SQLException {
+        boolean empties = text.head().verb().equals("DELETE")
+                && "sqlite_sequence".equalsIgnoreCase(text.head().table());
+        if (!empties || has("sqlite_sequence")) {
+            run(text.sql(), line);
+        }
+    }
+
+    private boolean has(String table) throws SQLException {
+        String query = "SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?";
+        return !Queries.list(connection, query, row -> 1, table).isEmpty();
+    }
+
+    /** Refuses a statement that is too large to prepare, because SQLite can't be interrupted while it prepares one. */
+    private void checkSize(SqlText text, int line) {
+        String table = text.head().table();
+        boolean isView = text.sql().regionMatches(true, 0, "CREATE", 0, 6)
+                && CREATES_VIEW.matcher(text.sql()).lookingAt();
+        boolean isSmall =
+                sizes.largest() < QuerySize.MAX_SMALL_SIZE && QuerySize.atMost(text.sql()) < QuerySize.MAX_SIZE;
+        if (!isView && !isSmall && QuerySize.of(text.sql(), sizes) >= QuerySize.MAX_SIZE) {
+            throw Script.failure(SqlErrors.REFUSED, QuerySize.TOO_LARGE, line);
+        }
+        if (table != null && text.head().verb().equals("CREATE")) {
+            sizes.add(table, text.sql());
+        }
+    }
+
+    /**
+     * Whether a statement only inserts values into an ordinary table, so that it needs no checks. It must not contain a
+     * NUL, where SQLite would stop reading.
+     */
+    private static boolean onlyInserts(String sql) {
+        String table = sql.regionMatches(true, 0, INSERT, 0, INSERT.length()) && sql.indexOf('\0') < 0 && !hasQuery(sql)
+                ? SqlHead.of(sql).table()
+                : null;
+        return table != null && !table.startsWith("_") && !table.regionMatches(true, 0, "sqlite_", 0, 7);
+    }
+
+    /** Whether the word SELECT appears anywhere in a statement, even inside a string. */
+    private static boolean hasQuery(String sql) {
+        for (int i = 0; i < sql.length(); i++) {
+            if ((sql.charAt(i) | 0x20) == 's' && sql.regionMatches(true, i, "SELECT", 0, 6)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void insert(String sql, int line) throws SQLException {
+        if (mayRollBack) {
+            run(sql, line);
+            return;
+        }
+        inserts.add(sql);
+        lines.add(line);
+        characters += sql.length();
+        if (characters > MAX_CHARS_TOGETHER) {
+            flushInserts();
+        }
+    }
+
+    private void flushInserts() throws SQLException {
+        SqliteConnections.execute(connection, "SAVEPOINT inserts");
+        boolean done = true;
+        try {
+            connection.getDatabase()._exec(String.join(";", inserts));
+        } catch (SQLException e) {
+            if (!SqlErrors.isDeterministic(e)) { // cancelled, or a full disk: SQLite may have rolled back by itself
+                throw e;
+            }
+            done = false;
+            SqliteConnections.execute(connection, "ROLLBACK TO inserts");
+        }
+        SqliteConnections.execute(connection, "RELEASE inserts");
+        for (int i = 0; i < inserts.size() && !done; i++) {
+            run(inserts.get(i), lines.get(i)); // one by one, to find the one that fails
+        }
+        inserts.clear();
+        lines.clear();
+        characters = 0;
+    }
+
+    private void run(String sql, int line) throws SQLException {
+        try {
+            execute(sql);
+        } catch (SQLException e) {
+            if (SqlErrors.isDiskFull(e)) {
+                throw e;
+            }
+            throw Script.failure(SqlErrors.code(e), SqlErrors.message(e), line);
+        }
+    }
+
+    /** Runs a statement. Those of a dump may name functions and collations that only its application had. */
+    private void execute(String sql) throws SQLException {
+        try {
+            SqliteConnections.execute(connection, sql);
+        } catch (SQLException e) {
+            SqlHead head = SqlHead.of(sql);
+            boolean creates = head.verb().equals("CREATE");
+            if (!StandIns.isMissing(e)) {
+                throw e;
+            } else if (creates && head.word().equals("INDEX")) {
+                script.note("the index " + Token.quoted(String.valueOf(head.table())) + " was left out: "
+                        + SqlErrors.message(e));
+            } else if ((creates || head.verb().equals("INSERT"))
+                    && SqlLexer.tokens(sql).stream().noneMatch(token -> token.isWord("SELECT"))) {
+                // SQLite says "unknown function" if the schema calls it, and "no such function" if the statement does.
+                boolean unused = !creates
+                        && SqlErrors.message(e).startsWith("unknown function")
+                        && SqliteConnections.number(
+                                        SqliteConnections.jdbc(connection),
+                                        STORES_COMPUTED_VALUES,
+                                        String.valueOf(head.table()))
+                                == 0;
+                executeWithStandIns(sql, unused ? StandIns.Behavior.GUESS : StandIns.Behavior.STORE);
+            } else {
+                throw e;
+            }
+        }
+    }
+
+    private void executeWithStandIns(String sql, StandIns.Behavior behavior) throws SQLException {
+        long ignored = SqliteConnections.number(SqliteConnections.jdbc(connection), "PRAGMA ignore_check_constraints");
+        SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = 1");
+        try (StandIns standIns = new StandIns(connection, behavior)) {
+            standIns.run(() -> SqliteConnections.execute(connection, sql));
+        } finally {
+            SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = " + ignored);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.lightraft.load.imports;
+
+import io.lightraft.load.FileFormat;
+import io.lightraft.load.Loads;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.SqlSession;
+import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.connection.ClusterLimits;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** Imports one uploaded file: all of it, or nothing. Confined to the request, except for {@link #cancel}. */
+public final class Importer {
+
+    private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The rows are on each node's disk three times for a moment: unpacked, in the write-ahead log, in the database. */
+    private static final int COPIES_ON_DISK = 3;
+
+    private static final Pattern JSON_START = Pattern.compile(
+            "(\\s|//[^\r\n]*+|/\\*(?s:.*?)\\*/)*+(\\{\\s*[\"'}/]|\\[\\s*([\\[{\\]/]|(\"[^\"]*\"|-?[\\d.]+)\\s*[,\\]]))");
+
+    private final Loads node;
+    private final ImportOptions options;
+    private final ReadOptions reading;
+    private final Consumer<String> progress;
+    private final ImportPlan plan = new ImportPlan();
+    private long nextProgress = System.nanoTime() + PROGRESS_NANOS;
+    private boolean hasReported;
+    private volatile boolean cancelled;
+
+    /** @param progress is told what is being done, about twice a second once the import takes that long */
+    public Importer(Loads node, ImportOptions options, ReadOptions reading, Consumer<String> progress) {
+        this.node = node;
+        this.options = options;
+        this.reading = reading;
+        this.progress = progress;
+    }
+
+    /** Ends the import, unless all its rows are in the log already. */
+    public void cancel() {
+        cancelled = true;
+    }
+
+    /**
+     * Imports an uncompressed file, and returns when this node has applied it.
+     *
+     * @throws ReplicaException.Rejected if the file can't be imported; nothing has changed then
+     * @throws IOException if disk space is short; nothing has changed then
+     */
+    public ImportResult run(Path upload) throws IOException {
+        Path packed = node.directory().resolve("import-" + UUID.randomUUID());
+        try (SqlSession sql = new SqlSession(node.database(), reading)) {
+            sql.rows("SELECT 1"); // this node now knows the cluster's rules and limits
+            if (!new Rules(node.machine().rules().inForce().getAsInt()).allowImports()) {
+                throw new ImportException("a node of the cluster runs an older release that does not support imports."
+                        + " Upgrade all nodes, then retry");
+            }
+            ClusterLimits limits = node.machine().limits();
+            long bytes;
+            try (RowFile rows = new RowFile(
+                    packed,
+                    limits.maxValueBytes(),
+                    count -> report(String.format(Locale.ROOT, "read %,d rows", count)))) {
+                read(upload, sql, rows, limits);
+                bytes = rows.finish();
+            }
+            plan.notes.addAll(node.diskSpace().check(node.directory(), COPIES_ON_DISK * bytes, Files.size(packed)));
+            // Deferred, so that a row may refer to a later one.
+            Settings settings = limits.settings().with(Setting.DEFER_FOREIGN_KEYS, true);
+            try (InputStream outgoing = new Outgoing(packed)) {
+                Command.Import command = new Command.Import(settings, bytes, plan.steps, () -> outgoing);
+                plan.check(node.database().commands().importRows(command, reading.timeout()));
+            }
+            return new ImportResult(plan.tables, plan.notes);
+        } catch (ImportException | SqlFailure e) {
+            throw new ReplicaException.Rejected(
+                    String.valueOf(e.getMessage()).replaceFirst("\\.$", "") + ". Nothing was imported.");
+        } finally {
+            Files.deleteIfExists(packed);
+        }
+    }
+
+    private void read(Path upload, SqlSession sql, RowFile rows, ClusterLimits limits) throws IOException {
+        if (Files.size(upload) == 0) {
+            throw new ImportException("the file is empty");
+        }
+        boolean checksForeignKeys = limits.settings().has(Setting.FOREIGN_KEYS);
+        FileFormat format = FileFormat.of(upload);
+        if (format == FileFormat.SQLITE || "sqlite".equals(options.format())) {
+            new SqliteImport(sql, options, plan, rows).run(upload, checksForeignKeys);
+            return;
+        } else if (!format.isImportable() && (options.format() == null || format.isBinary())) {
+            throw new ImportException(format.advice());
+        }
+        TextFile text = TextFile.open(upload, options.encoding(), plan.notes);
+        TargetTable existing = TargetTable.read(sql, options.tableName());
+        RowSource source = isJson(text)
+                ? new JsonRows(text, options, limits.maxValueBytes())
+                : new CsvRows(text, options, existing, limits.maxValueBytes(), plan.notes);
+        new TableImport(source, options, existing, plan).run(rows, checksForeignKeys);
+    }
+
+    private boolean isJson(TextFile text) throws IOException {
+        String format = options.format();
+        if (format != null) {
+            return format.endsWith("json");
+        }
+        String start = text.start(Objects.requireNonNullElse(options.skip(), 0), 2_000);
+        if (start.startsWith("```")) {
+            throw new ImportException(1, "the file begins with a Markdown code fence. Remove it, and the closing one");
+        }
+        return options.hasExtension("json|ndjson|jsonl")
+                || options.delimiter() == null && JSON_START.matcher(start).lookingAt();
+    }
+
+    private void report(String message) {
+        if (cancelled) {
+            throw new ImportException("the import was cancelled");
+        }
+        if (System.nanoTime() - nextProgress > 0) {
+            nextProgress = System.nanoTime() + PROGRESS_NANOS;
+            hasReported = true;
+            progress.accept(message);
+        }
+    }
+
+    /** The packed rows on their way to the log. */
+    private final class Outgoing extends FilterInputStream {
+        private final long length;
+        private long sent;
+
+        Outgoing(Path file) throws IOException {
+            super(Files.newInputStream(file));
+            length = Files.size(file);
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int wanted) throws IOException {
+            report("sent " + 100 * sent / length + "% to the cluster");
+            int count = super.read(buffer, offset, wanted);
+            sent += Math.max(0, count);
+            if (count < 0 && hasReported) {
+                progress.accept("inserting the rows");
+            }
+            return count;
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.lightraft.load.imports;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.NumberInput;
+import tools.jackson.core.io.NumberOutput;
+
+/** How a file writes numbers. Only text that a number can stand for without loss is read as one. */
+public enum NumberStyle {
+    /** 1,234.5 */
+    POINT('.', ','),
+    /** 1.234,5 */
+    COMMA(',', '.');
+
+    /** A double keeps this many digits of any decimal number. */
+    static final int SAFE_DIGITS = 15;
+
+    /** Spaces and apostrophes group digits in both styles. */
+    private static final String GROUPING = " \u00A0\u202F\u2009'\u2019";
+
+    private static final char MINUS_SIGN = '\u2212';
+    private static final int MAX_CHARS = 400;
+
+    final char mark;
+    private final String grouping;
+
+    NumberStyle(char mark, char group) {
+        this.mark = mark;
+        grouping = group + GROUPING;
+    }
+
+    /** Returns the Long or Double that the text stands for, or null if there is none. */
+    @Nullable
+    Number parse(String text) {
+        String number = text.strip();
+        int length = number.length();
+        if (length == 0 || length > MAX_CHARS) {
+            return null;
+        }
+        int start = number.charAt(0) == '-' || number.charAt(0) == MINUS_SIGN ? 1 : 0;
+        int digits = skipDigits(number, start);
+        int whole = digits > start && digits - start <= 3 ? skipGroups(number, digits) : digits;
+        boolean hasFraction = isAt(number, whole, mark) && skipDigits(number, whole + 1) > whole + 1;
+        int fraction = hasFraction ? skipDigits(number, whole + 1) : whole;
+        boolean hasLeadingZero = whole - start > 1 && number.charAt(start) == '0';
+        if (fraction == start || hasLeadingZero || fraction < length && !isExponent(number, fraction, hasFraction)) {
+            return null;
+        }
+        String plain = whole > digits ? number.replace(number.substring(digits, digits + 1), "") : number;
+        plain = plain.replace(MINUS_SIGN, '-').replace(mark, '.');
+        return whole == length ? exactLong(plain) : (Number) exactDouble(plain);
+    }
+
+    private int skipGroups(String number, int from) {
+        int at = from;
+        if (at < number.length() && grouping.indexOf(number.charAt(at)) >= 0) {
+            while (isAt(number, at, number.charAt(from)) && skipDigits(number, at + 1) == at + 4) {
+                at += 4;
+            }
+        }
+        return at;
+    }
+
+    /** An exponent needs a fraction or a sign, since 12E3 is more often a code. */
+    private static boolean isExponent(String number, int at, boolean hasFraction) {
+        boolean hasSign = isAt(number, at + 1, '-') || isAt(number, at + 1, '+');
+        int digits = at + (hasSign ? 2 : 1);
+        return (isAt(number, at, 'e') || isAt(number, at, 'E'))
+                && (hasFraction || hasSign)
+                && digits < number.length()
+                && number.length() - digits <= 3
+                && skipDigits(number, digits) == number.length();
+    }
+
+    private static boolean isAt(String text, int at, char expected) {
+        return at < text.length() && text.charAt(at) == expected;
+    }
+
+    static int skipDigits(String text, int from) {
+        int at = from;
+        while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
+            at++;
+        }
+        return at;
+    }
+
+    /** Whether a number has thousands separators. */
+    boolean isGrouped(String text) {
+        String number = text.strip();
+        int at = skipDigits(number, 1);
+        return number.charAt(0) != mark && at < number.length() && grouping.indexOf(number.charAt(at)) >= 0;
+    }
+
+    /** Whether the text is an integer beyond 64 bits. */
+    static boolean isOversized(String text) {
+        if (text.length() <= SAFE_DIGITS) {
+            return false;
+        }
+        String number = text.strip();
+        int start = isAt(number, 0, '-') || isAt(number, 0, '+') ? 1 : 0;
+        return skipDigits(number, start) == number.length()
+                && !NumberInput.inLongRange(number.substring(start).replaceFirst("^0+", ""), isAt(number, 0, '-'));
+    }
+
+    /** Returns null if the integer has more than 64 bits, or is -0. */
+    private static @Nullable Long exactLong(String digits) {
+        boolean isNegative = digits.charAt(0) == '-';
+        boolean fits = NumberInput.inLongRange(digits.substring(isNegative ? 1 : 0), isNegative);
+        return fits && !digits.equals("-0") ? Long.valueOf(digits) : null;
+    }
+
+    /** Returns null if the nearest double would be printed with other digits. */
+    static @Nullable Double exactDouble(String decimal) {
+        try {
+            double value = NumberInput.parseDouble(decimal, true);
+            if (!Double.isFinite(value)) {
+                return null;
+            } else if (decimal.length() <= SAFE_DIGITS && Math.abs(value) > Double.MIN_NORMAL) {
+                return value;
+            }
+            String shortest = NumberOutput.toString(value, true);
+            if (shortest.equals(decimal)) {
+                return value;
+            }
+            BigDecimal written = new BigDecimal(decimal);
+            boolean same = new BigDecimal(shortest).compareTo(written) == 0
+                    || new BigDecimal(value)
+                                    .round(new MathContext(written.precision()))
+                                    .compareTo(written)
+                            == 0;
+            return same ? value : null;
+        } catch (NumberFormatException e) {
+            return null;
+        }
+    }
+}

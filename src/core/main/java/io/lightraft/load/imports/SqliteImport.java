@@ -1,0 +1,216 @@
+package io.lightraft.load.imports;
+
+import static io.lightraft.load.imports.ImportException.shown;
+import static io.lightraft.sql.text.Token.quoted;
+
+import io.lightraft.sql.SqlSession;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.Token;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * Imports the tables of a SQLite file, with their indexes, triggers and views. The rows are copied to the {@link
+ * RowFile}, so no other node opens the user's file, which may be damaged.
+ */
+final class SqliteImport {
+
+    /** Lists tables before everything else, and leaves out those that SQLite, Lightraft or a virtual table own. */
+    private static final String OBJECTS = "SELECT s.type, s.name, s.tbl_name, s.sql, l.type = 'virtual', l.wr"
+            + " FROM sqlite_schema s LEFT JOIN pragma_table_list l ON l.name = s.name AND s.type = 'table'"
+            + " WHERE s.sql NOT NULL AND l.type IS NOT 'shadow' AND s.tbl_name NOT LIKE 'sqlite\\_%' ESCAPE '\\'"
+            + " AND s.tbl_name NOT LIKE '\\_lightraft\\_%' ESCAPE '\\' ORDER BY s.type <> 'table', s.type = 'trigger', s.rowid";
+
+    private static final String COLUMNS = "SELECT name, type FROM pragma_table_xinfo(?) WHERE hidden = 0";
+
+    private static final Pattern NOT_COPYABLE =
+            Pattern.compile("(?i)\\bcontent\\s*=\\s*(''|\"\"|[,)])|\\blanguageid\\s*=");
+    private static final Pattern WITHOUT_OWN_ROWS =
+            Pattern.compile("(?i)\\busing\\s+\\W?(fts5vocab|fts4aux|fts3tokenize|dbstat)");
+
+    private record Definition(
+            String type, String name, String table, String sql, boolean isVirtual, boolean withoutRowid) {}
+
+    private final SqlSession live;
+    private final ImportOptions options;
+    private final ImportPlan plan;
+    private final RowFile file;
+
+    SqliteImport(SqlSession live, ImportOptions options, ImportPlan plan, RowFile file) {
+        this.live = live;
+        this.options = options;
+        this.plan = plan;
+        this.file = file;
+    }
+
+    void run(Path path, boolean checksForeignKeys) throws IOException {
+        try (SQLiteConnection source = SqliteConnections.openCopy(path)) {
+            List<Definition> all = Queries.list(
+                    source,
+                    OBJECTS,
+                    row -> new Definition(
+                            row.getString(1),
+                            row.getString(2),
+                            row.getString(3),
+                            row.getString(4),
+                            row.getBoolean(5),
+                            row.getBoolean(6)));
+            List<Definition> chosen = choose(all);
+            TargetTable existing = options.table() == null ? null : TargetTable.read(live, options.tableName());
+            if (existing != null) {
+                fill(source, chosen.get(0), existing, checksForeignKeys);
+                return;
+            }
+            for (Definition definition : chosen) {
+                create(source, definition);
+            }
+        } catch (SQLException e) {
+            throw new ImportException("the SQLite file can't be read: " + SqlErrors.message(e));
+        }
+    }
+
+    /** Returns everything, or the table that the user named, followed by its indexes and triggers. */
+    private List<Definition> choose(List<Definition> all) {
+        String wanted = options.table();
+        List<Definition> chosen = all.stream()
+                .filter(one -> wanted == null || AsciiCase.lower(one.table).equals(AsciiCase.lower(wanted)))
+                .toList();
+        if (chosen.isEmpty() || !chosen.get(0).type.equals("table")) {
+            List<String> tables = all.stream()
+                    .filter(one -> one.type.equals("table"))
+                    .map(Definition::name)
+                    .toList();
+            throw new ImportException(
+                    wanted == null || tables.isEmpty()
+                            ? "the SQLite file has no tables"
+                            : "the SQLite file has no table " + shown(wanted) + ". Its tables are: "
+                                    + String.join(", ", tables));
+        }
+        return chosen;
+    }
+
+    private void create(SQLiteConnection source, Definition definition) throws SQLException, IOException {
+        String name = definition.name;
+        if (!live.rows(
+                        "SELECT 1 FROM sqlite_schema WHERE name = ? COLLATE NOCASE AND (type = 'trigger') = ?",
+                        name,
+                        definition.type.equals("trigger"))
+                .isEmpty()) {
+            throw new ImportException("the database already has " + shown(name) + ". Use --table NAME to import one"
+                    + " table of the file, or to add its rows to the existing table");
+        }
+        plan.run(definition.sql);
+        if (!definition.type.equals("table")
+                || definition.isVirtual
+                        && WITHOUT_OWN_ROWS.matcher(definition.sql).find()) {
+            return;
+        } else if (definition.isVirtual && NOT_COPYABLE.matcher(definition.sql).find()) {
+            throw new ImportException("the full-text table " + shown(name)
+                    + " can't be copied, because it stores no content or uses the languageid option."
+                    + " Import the other tables with --table NAME, or use load for the whole file");
+        }
+        List<ImportResult.Column> columns = columns(source, name);
+        List<String> names =
+                new ArrayList<>(columns.stream().map(ImportResult.Column::name).toList());
+        String rowid = rowidName(source, definition);
+        if (rowid != null) {
+            names.add(rowid); // a full-text index may refer to it
+        }
+        ImportPlan.Rows rows = copy(source, name, names, names);
+        plan.insert(rows);
+        plan.tables.add(new ImportResult.Table(name, true, rows.last() - rows.first() + 1, columns));
+        if (Rowids.hasAutoincrement(definition.sql)) {
+            String literal = Token.literal(name);
+            for (long last : Queries.list(
+                    source, "SELECT seq FROM sqlite_sequence WHERE name = ? LIMIT 1", row -> row.getLong(1), name)) {
+                plan.run("DELETE FROM sqlite_sequence WHERE name = " + literal);
+                plan.run("INSERT INTO sqlite_sequence VALUES(" + literal + ", " + last + ")");
+            }
+        }
+    }
+
+    private static @Nullable String rowidName(SQLiteConnection source, Definition table) throws SQLException {
+        if (table.withoutRowid || table.isVirtual && !table.sql.matches("(?is).*\\busing\\s+\\W?fts.*")) {
+            return null;
+        }
+        String name = Rowids.name(source, "main", table.name);
+        return name != null && Rowids.ALIASES.contains(name) ? name : null;
+    }
+
+    private void fill(SQLiteConnection source, Definition table, TargetTable existing, boolean checksForeignKeys)
+            throws SQLException, IOException {
+        List<String> from = new ArrayList<>();
+        List<ImportResult.Column> to = new ArrayList<>();
+        for (ImportResult.Column column : columns(source, table.name)) {
+            TargetTable.Column target = existing.find(column.name());
+            if (target == null && !options.ignoreUnknown()) {
+                throw new ImportException("table " + shown(table.name) + " has no column " + shown(column.name())
+                        + ". Use --ignore-unknown to leave it out");
+            } else if (target != null && !target.generated()) {
+                from.add(column.name());
+                to.add(new ImportResult.Column(target.name(), target.type()));
+            }
+        }
+        if (from.isEmpty()) {
+            throw new ImportException("the file has no columns to import");
+        }
+        ImportPlan.Rows rows = copy(
+                source,
+                table.name,
+                from,
+                to.stream().map(ImportResult.Column::name).toList());
+        plan.insert(rows);
+        if (checksForeignKeys) {
+            plan.checkForeignKeys(existing, rows);
+        }
+        plan.tables.add(new ImportResult.Table(existing.name(), false, rows.last(), to));
+    }
+
+    private static List<ImportResult.Column> columns(SQLiteConnection source, String table) throws SQLException {
+        return Queries.list(source, COLUMNS, row -> new ImportResult.Column(row.getString(1), row.getString(2)), table);
+    }
+
+    private ImportPlan.Rows copy(SQLiteConnection source, String table, List<String> from, List<String> to)
+            throws SQLException, IOException {
+        if (from.size() > RowFile.MAX_COLUMNS) {
+            throw new ImportException("table " + shown(table) + " has too many columns to import. Use load instead");
+        }
+        boolean isUtf8 =
+                Queries.list(source, "PRAGMA encoding", row -> row.getString(1)).contains("UTF-8");
+        long first = file.rows() + 1;
+        String columns = from.stream().map(Token::quoted).collect(Collectors.joining(", "));
+        try (PreparedStatement select = source.prepareStatement("SELECT " + columns + " FROM " + quoted(table));
+                ResultSet row = select.executeQuery()) {
+            @Nullable Object[] values = new Object[from.size()];
+            for (long number = 1; row.next(); number++) {
+                for (int i = 0; i < values.length; i++) {
+                    Object value = row.getObject(i + 1);
+                    // Java has replaced bytes that are not valid UTF-8, which SQLite keeps.
+                    boolean isAltered = isUtf8 && value instanceof String text && text.indexOf('\uFFFD') >= 0;
+                    values[i] = isAltered ? new RowFile.RawText(row.getBytes(i + 1)) : value;
+                }
+                file.add(number, values);
+            }
+        }
+        file.widen(from.size());
+        Map<String, String> values = new LinkedHashMap<>();
+        to.forEach(name -> values.put(name, RowFile.column(values.size())));
+        return new ImportPlan.Rows(
+                table, values, first, file.rows(), (row, number) -> "row " + number + " of table " + shown(table));
+    }
+}
