@@ -159,8 +159,8 @@ class ArchitectureTests {
                 .definedBy(ROOT + "sql.rowid")
                 .layer("transaction")
                 .definedBy(ROOT + "sql.transaction..")
-                .layer("latency")
-                .definedBy(ROOT + "sql.latency")
+                .layer("watchdog")
+                .definedBy(ROOT + "sql.watchdog")
                 .layer("activity")
                 .definedBy(ROOT + "sql.activity")
                 .layer("sessions")
@@ -169,10 +169,8 @@ class ArchitectureTests {
                 .mayNotAccessAnyLayer()
                 .whereLayer("text")
                 .mayOnlyAccessLayers("command")
-                .whereLayer("latency")
-                .mayOnlyAccessLayers("text")
                 .whereLayer("activity")
-                .mayOnlyAccessLayers("latency")
+                .mayOnlyAccessLayers("text")
                 .whereLayer("function")
                 .mayOnlyAccessLayers("command")
                 .whereLayer("connection")
@@ -190,6 +188,8 @@ class ArchitectureTests {
                 .whereLayer("apply")
                 .mayOnlyAccessLayers(
                         "command", "text", "function", "connection", "schema", "analysis", "guard", "table", "feed")
+                .whereLayer("watchdog")
+                .mayOnlyAccessLayers("command", "connection", "apply")
                 .whereLayer("rowid")
                 .mayOnlyAccessLayers("command", "text", "connection", "schema", "analysis", "guard", "apply")
                 .whereLayer("transaction")
@@ -203,7 +203,7 @@ class ArchitectureTests {
                         "table",
                         "apply",
                         "rowid",
-                        "latency",
+                        "watchdog",
                         "activity")
                 .check(CLASSES);
     }

@@ -5,8 +5,6 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.api.UserLimits;
 import io.lightraft.sql.command.SqlErrors;
-import io.lightraft.sql.latency.Latencies;
-import io.lightraft.sql.latency.SlowStatements;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;

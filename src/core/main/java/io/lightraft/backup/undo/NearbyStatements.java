@@ -3,7 +3,7 @@ package io.lightraft.backup.undo;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.apply.EntryStatements;
 import io.lightraft.sql.command.Command;
-import io.lightraft.sql.latency.StatementShape;
+import io.lightraft.sql.text.StatementShape;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

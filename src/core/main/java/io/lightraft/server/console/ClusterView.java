@@ -6,7 +6,7 @@ import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.console.ClusterState.Node;
 import io.lightraft.server.console.NodeQuestions.Question;
 import io.lightraft.server.console.NodeQuestions.SlowAnswer;
-import io.lightraft.sql.latency.SlowStatements.SlowStatement;
+import io.lightraft.sql.SlowStatements.SlowStatement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.lightraft.server.console;
 
 import io.lightraft.sql.RequestLog;
-import io.lightraft.sql.latency.SlowStatements.SlowStatement;
+import io.lightraft.sql.SlowStatements.SlowStatement;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.lightraft.server.console;
 import io.lightraft.common.Disks;
 import io.lightraft.node.api.HealthVerdict;
 import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.sql.latency.Latencies;
+import io.lightraft.sql.Latencies;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

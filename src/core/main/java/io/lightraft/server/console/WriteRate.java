@@ -1,6 +1,6 @@
 package io.lightraft.server.console;
 
-import io.lightraft.sql.latency.Latencies;
+import io.lightraft.sql.Latencies;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;

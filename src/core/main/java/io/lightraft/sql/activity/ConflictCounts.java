@@ -2,7 +2,7 @@ package io.lightraft.sql.activity;
 
 import io.lightraft.sql.activity.TransactionReport.Conflicts;
 import io.lightraft.sql.activity.TransactionReport.StatementConflicts;
-import io.lightraft.sql.latency.StatementShape;
+import io.lightraft.sql.text.StatementShape;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
-import io.lightraft.sql.latency.Latencies;
+import io.lightraft.sql.Latencies;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

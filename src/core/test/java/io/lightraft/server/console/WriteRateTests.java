@@ -2,7 +2,7 @@ package io.lightraft.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.sql.latency.Latencies;
+import io.lightraft.sql.Latencies;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
-package io.lightraft.sql.latency;
+package io.lightraft.sql;
 
+import io.lightraft.sql.text.StatementShape;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

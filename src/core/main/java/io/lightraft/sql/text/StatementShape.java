@@ -1,7 +1,5 @@
-package io.lightraft.sql.latency;
+package io.lightraft.sql.text;
 
-import io.lightraft.sql.text.SqlLexer;
-import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Token.Kind;
 import java.util.Locale;
 import java.util.Set;

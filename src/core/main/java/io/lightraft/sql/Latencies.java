@@ -1,4 +1,4 @@
-package io.lightraft.sql.latency;
+package io.lightraft.sql;
 
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.AtomicHistogram;

@@ -1,4 +1,4 @@
-package io.lightraft.sql.latency;
+package io.lightraft.sql.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,8 @@
-package io.lightraft.sql.latency;
+package io.lightraft.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.sql.latency.SlowStatements.SlowStatement;
+import io.lightraft.sql.SlowStatements.SlowStatement;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
