@@ -60,6 +60,8 @@ backup:
   credentialsSecret: ""
   # Use the machine's IAM role, from the instance metadata service.
   instanceRole: false
+  # For an S3 store that accepts the bucket only in the host name.
+  virtualHosted: false
 
 serviceAccount:
   create: true

@@ -74,7 +74,7 @@ ca = "/etc/lightraft/client/ca.crt"
 
 [backup]
 to = {{ .to | default "/backup" | toJson }}
-{{- range $key := list "endpoint" "region" "instanceRole" }}
+{{- range $key := list "endpoint" "region" "instanceRole" "virtualHosted" }}
 {{- with get $.Values.backup $key }}
 {{ $key }} = {{ toJson . }}
 {{- end }}
@@ -84,7 +84,7 @@ keepDays = {{ int .keepDays }}
 {{- if .encrypt }}
 keyFile = "/etc/lightraft/backup.key"
 {{- end }}
-{{- else if or .endpoint .region .encrypt .credentialsSecret .instanceRole }}
+{{- else if or .endpoint .region .encrypt .credentialsSecret .instanceRole .virtualHosted }}
 {{- fail "backup has settings, but no location: set backup.to or backup.claim" }}
 {{- end }}
 {{- end }}

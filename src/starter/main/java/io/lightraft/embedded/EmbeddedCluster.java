@@ -102,7 +102,8 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
                 backup.intervalSeconds(),
                 backup.keepDays(),
                 text(backup.keyFile()),
-                backup.instanceRole());
+                backup.instanceRole(),
+                backup.virtualHosted());
         try {
             Places.openLate(config.place()).close(); // checks the settings, and that S3 has its libraries
         } catch (IOException e) {

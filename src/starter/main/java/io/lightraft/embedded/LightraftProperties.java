@@ -55,6 +55,7 @@ public record LightraftProperties(
      * @param endpoint the address of an S3-compatible store that is not Amazon's
      * @param region the bucket's region
      * @param instanceRole whether the instance metadata service may be asked for credentials
+     * @param virtualHosted whether the store accepts the bucket only in the host name
      */
     public record Backup(
             @Nullable String to,
@@ -63,7 +64,24 @@ public record LightraftProperties(
             @Nullable Path keyFile,
             @Nullable String endpoint,
             @Nullable String region,
-            boolean instanceRole) {}
+            boolean instanceRole,
+            boolean virtualHosted) {
+
+        @ConstructorBinding
+        public Backup {}
+
+        /** Creates the properties for a store that accepts the bucket in the path. */
+        public Backup(
+                @Nullable String to,
+                int intervalSeconds,
+                int keepDays,
+                @Nullable Path keyFile,
+                @Nullable String endpoint,
+                @Nullable String region,
+                boolean instanceRole) {
+            this(to, intervalSeconds, keepDays, keyFile, endpoint, region, instanceRole, false);
+        }
+    }
 
     private static final int HEAP_SHARE = 4;
 

@@ -110,7 +110,7 @@ class LightraftPropertiesTests {
         assertThat(cluster(Map.of("lightraft.backup.to", "b", "lightraft.backup.key-file", ""))
                         .config()
                         .backup())
-                .isEqualTo(new BackupConfig("b", null, null, 10, 30, null, false));
+                .isEqualTo(new BackupConfig("b", null, null, 10, 30, null, false, false));
         assertThat(cluster(Map.of("lightraft.backup.to", "", "lightraft.backup.key-file", "k"))
                         .config()
                         .backup())

@@ -4,7 +4,7 @@ import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceException;
 import io.lightraft.backup.store.api.PlaceSettings;
 import io.lightraft.backup.store.s3.S3Address;
-import io.lightraft.backup.store.s3.S3Place;
+import io.lightraft.backup.store.s3.S3BackupStore;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -49,8 +49,8 @@ public final class Places {
         if (!S3Address.isS3Url(to)) {
             return new EncryptedPlace(folder(to), key);
         }
-        S3Address.check(settings, environment); // before S3Place is loaded, which needs the SDK
-        return new EncryptedPlace(S3Place.open(settings, environment), key);
+        S3Address.check(settings, environment); // before S3BackupStore is loaded, which needs the SDK
+        return new EncryptedPlace(S3BackupStore.open(settings, environment), key);
     }
 
     private static boolean isFile(String to) {

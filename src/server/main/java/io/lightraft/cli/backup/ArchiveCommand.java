@@ -39,6 +39,9 @@ abstract class ArchiveCommand extends Subcommand {
     @Option(names = "--instance-role", description = "Take S3 credentials from the machine's metadata service.")
     private boolean instanceRole;
 
+    @Option(names = "--virtual-hosted", description = "Put the S3 bucket into the host name instead of the path.")
+    private boolean virtualHosted;
+
     private long shownNanos = System.nanoTime();
     private boolean isLineOpen;
 
@@ -50,7 +53,8 @@ abstract class ArchiveCommand extends Subcommand {
                 endpoint == null ? place.endpoint() : endpoint,
                 region == null ? place.region() : region,
                 keyFile == null ? place.keyFile() : path(keyFile),
-                instanceRole || place.instanceRole());
+                instanceRole || place.instanceRole(),
+                virtualHosted || place.virtualHosted());
     }
 
     private PlaceSettings configuredPlace() {

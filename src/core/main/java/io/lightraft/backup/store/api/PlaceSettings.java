@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param region the bucket's region, if the store has regions
  * @param keyFile the file with the encryption key, or null for no encryption
  * @param instanceRole whether the instance metadata service may be asked for credentials
+ * @param virtualHosted whether the store accepts the bucket only in the host name
  */
 public record PlaceSettings(
         String to,
         @Nullable String endpoint,
         @Nullable String region,
         @Nullable Path keyFile,
-        boolean instanceRole) {
+        boolean instanceRole,
+        boolean virtualHosted) {
 
     public PlaceSettings(String to, @Nullable String endpoint, @Nullable String region, @Nullable Path keyFile) {
-        this(to, endpoint, region, keyFile, false);
+        this(to, endpoint, region, keyFile, false, false);
     }
 }

@@ -4,6 +4,7 @@ import io.lightraft.backup.store.api.PlaceException;
 import io.lightraft.backup.store.api.PlaceSettings;
 import java.net.URI;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param prefix the prefix of the object keys; empty, or ending in a slash
  * @param endpoint null for Amazon's S3
  * @param regionFromProfile whether the region is only the default of the user's AWS profile
+ * @param virtualHosted whether the user has asked for the bucket in the host name
  */
 public record S3Address(
         String asWritten,
@@ -23,12 +25,16 @@ public record S3Address(
         String prefix,
         @Nullable URI endpoint,
         String region,
-        boolean regionFromProfile) {
+        boolean regionFromProfile,
+        boolean virtualHosted) {
 
     private static final String SCHEME = "s3://";
     private static final String DEFAULT_REGION = "us-east-1";
 
-    /** The stores that want the bucket in the host name. All others also accept it in the path. */
+    private static final List<String> SDK_CLASSES =
+            List.of("services/s3/S3Client", "services/sts/StsClient", "http/apache5/Apache5HttpClient");
+
+    /** Stores that are known to want the bucket in the host name. Most others accept it only in the path. */
     private static final Pattern BUCKET_IN_HOST =
             Pattern.compile("s3\\..*\\.amazonaws\\.com(\\.cn)?|.*\\.(aliyuncs|myqcloud)\\.com");
 
@@ -44,11 +50,12 @@ public record S3Address(
      */
     public static void check(PlaceSettings settings, Map<String, String> environment) throws PlaceException {
         of(settings, environment, property -> null);
-        for (String client : new String[] {"s3/S3Client", "sts/StsClient"}) {
-            if (S3Address.class.getResource("/software/amazon/awssdk/services/" + client + ".class") == null) {
+        for (String client : SDK_CLASSES) {
+            if (S3Address.class.getResource("/software/amazon/awssdk/" + client + ".class") == null) {
                 throw PlaceException.permanent(
                         "backups to S3 need the AWS SDK: add the dependencies software.amazon.awssdk:s3 and"
-                                + " software.amazon.awssdk:sts to the application (see docs/s3.md)",
+                                + " software.amazon.awssdk:sts to the application, without excluding apache5-client"
+                                + " (see docs/s3.md)",
                         null);
             }
         }
@@ -93,7 +100,8 @@ public record S3Address(
                 prefix.isEmpty() ? "" : prefix + "/",
                 endpoint == null ? null : url(endpoint),
                 region == null ? DEFAULT_REGION : region,
-                named == null && region != null);
+                named == null && region != null,
+                settings.virtualHosted() || "virtual".equals(first(profile.apply("s3.addressing_style"))));
     }
 
     /** Returns the first value that is not blank. */
@@ -128,6 +136,9 @@ public record S3Address(
     }
 
     boolean hasBucketInPath() {
+        if (virtualHosted) {
+            return endpoint != null && endpoint.getHost() == null; // the SDK can't extend a name with an underscore
+        }
         return bucket.contains(".") // in a host name, the certificate wouldn't match
                 || !BUCKET_IN_HOST.matcher(host()).matches();
     }

@@ -25,11 +25,11 @@ import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentia
 import software.amazon.awssdk.services.sts.model.StsException;
 
 /**
- * Finds the credentials for S3. The first source that is configured is used, even if it fails: falling back would
- * write the backup under another identity. Profiles are resolved here too, as the SDK would give a profile's role an
- * STS client with the default chains. Thread-safe.
+ * Selects one of the SDK's credential providers. The SDK's default chain won't do, for two reasons. When a source fails
+ * it tries the next, which would write the backup under another identity. And for a role it builds an STS client that
+ * asks the instance metadata service for the region, which can be turned off only for the whole JVM. Thread-safe.
  */
-final class S3Credentials {
+final class S3Credentials implements AwsCredentialsProvider {
 
     private static final String ID = "AWS_ACCESS_KEY_ID";
     private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
@@ -55,7 +55,7 @@ final class S3Credentials {
     private final String region;
     private final SdkHttpClient http;
     private AwsProfiles profiles;
-    private Source source;
+    private volatile Source source;
 
     /**
      * Chooses the source, without asking it yet.
@@ -71,6 +71,11 @@ final class S3Credentials {
         this.http = http;
         this.profiles = AwsProfiles.read(environment);
         this.source = choose(profiles);
+    }
+
+    @Override
+    public AwsCredentials resolveCredentials() {
+        return source.provider().resolveCredentials();
     }
 
     /** Returns the current credentials. May ask a server for them. */
@@ -252,10 +257,7 @@ final class S3Credentials {
                 variable("AWS_ENDPOINT_URL"),
                 files.property("sts.endpoint_url"),
                 files.property("endpoint_url"));
-        return S3Connection.configure(
-                        StsClient.builder(), endpoint == null ? null : S3Address.url(endpoint), region, caller)
-                .httpClient(http)
-                .build();
+        return AwsClients.sts(endpoint == null ? null : S3Address.url(endpoint), region, caller, http);
     }
 
     private @Nullable String variable(String name) {

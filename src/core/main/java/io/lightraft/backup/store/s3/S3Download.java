@@ -4,6 +4,7 @@ import io.lightraft.backup.store.api.PlaceException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketTimeoutException;
 import java.nio.channels.ClosedByInterruptException;
 import java.time.Duration;
 import java.util.Objects;
@@ -15,7 +16,7 @@ import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.utils.IoUtils;
 
-/** Reads an object from a store. If the connection breaks, it reconnects and resumes where it stopped. */
+/** Reads an object from a store. If the connection breaks, it resumes where it stopped, which the SDK doesn't. */
 final class S3Download extends InputStream {
 
     private static final int BUFFER = 1 << 18;
@@ -53,13 +54,8 @@ final class S3Download extends InputStream {
             ResponseInputStream<GetObjectResponse> in =
                     // Without the SDK's timer, which drops a response that isn't read within a minute.
                     s3.getObject(request, ResponseTransformer.toInputStream(Duration.ZERO));
-            var http = in.response().sdkHttpResponse();
             try {
-                if (in.response().contentLength() == null
-                        && http.firstMatchingHeader("Transfer-Encoding").isEmpty()) {
-                    throw new S3Errors.InvalidResponse("length"); // so a truncation would go unnoticed
-                }
-                if (http.statusCode() != PARTIAL) {
+                if (in.response().sdkHttpResponse().statusCode() != PARTIAL) {
                     in.skipNBytes(from); // this store ignores the range and sends the whole object
                 }
                 return in;
@@ -95,7 +91,6 @@ final class S3Download extends InputStream {
         if (position < chunk.length()) {
             return true;
         }
-        long start = System.nanoTime();
         for (int tries = 1; received != total; tries++) {
             chunk = nextChunk();
             position = 0;
@@ -109,8 +104,8 @@ final class S3Download extends InputStream {
             }
             if (failure == null) { // the end of a response that didn't state its length
                 total = received;
-            } else {
-                store.pauseOrThrow(new S3Errors(store.address()).explain(failure, "read", null), tries, start);
+            } else if (tries == AwsClients.MAX_ATTEMPTS || failure instanceof SocketTimeoutException) {
+                throw new S3Errors(store.address()).explain(failure, "read", null);
             }
         }
         disconnect(true);

@@ -15,17 +15,11 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.utils.DateUtils;
 
 /** Decides whether a failed request is worth retrying, and tells the user what to do about it. */
-record S3Errors(S3Address address) {
-
-    /** A response with status 200 that lacks what it must have. It was cut short, or isn't from an S3 store. */
-    static final class InvalidResponse extends IOException {
-        InvalidResponse(String missing) {
-            super("it has no " + missing);
-        }
-    }
+final class S3Errors {
 
     private static final int MAX_MESSAGE_LENGTH = 300;
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
@@ -40,6 +34,25 @@ record S3Errors(S3Address address) {
             "InvalidToken",
             "RequestExpired",
             "TokenRefreshRequired");
+
+    private final S3Address address;
+
+    S3Errors(S3Address address) {
+        this.address = address;
+    }
+
+    /** Whether another attempt may succeed. */
+    static boolean isTemporary(Throwable failure) {
+        if (failure instanceof AwsServiceException e) {
+            boolean cutShort = e.statusCode() == 200 && code(e).isEmpty();
+            return cutShort || TEMPORARY.contains(e.statusCode()) || TEMPORARY_CODES.contains(code(e));
+        }
+        return !isUntrusted(failure);
+    }
+
+    private static boolean isUntrusted(Throwable failure) {
+        return isCausedBy(failure, SSLPeerUnverifiedException.class) || isCausedBy(failure, CertificateException.class);
+    }
 
     /** Returns the store's error code, or "". */
     static String code(Exception failure) {
@@ -60,12 +73,11 @@ record S3Errors(S3Address address) {
         String what = address.asWritten() + " can't be " + use + ": ";
         String host = address.host();
         if (failure instanceof AwsServiceException e) {
-            boolean cutShort = e.statusCode() == 200 && code(e).isEmpty();
-            return cutShort || TEMPORARY.contains(e.statusCode()) || TEMPORARY_CODES.contains(code(e))
+            return isTemporary(e)
                     ? PlaceException.temporary(what + reason(e), e)
                     : PlaceException.permanent(what + advice(e, key), e);
         }
-        if (isCausedBy(failure, SSLPeerUnverifiedException.class) || isCausedBy(failure, CertificateException.class)) {
+        if (isUntrusted(failure)) {
             return PlaceException.permanent(
                     what + "Java doesn't trust the certificate of " + host
                             + ": add its CA to Java's trust store, or to the one set by -Djavax.net.ssl.trustStore ("
@@ -75,9 +87,9 @@ record S3Errors(S3Address address) {
         String why;
         if (isCausedBy(failure, UnknownHostException.class)) {
             why = "unknown host " + host + ": check the endpoint or region, and the network";
-        } else if (isCausedBy(failure, IOException.class)
-                && !isCausedBy(failure, XMLStreamException.class)
-                && !(failure instanceof InvalidResponse)) {
+        } else if (failure instanceof ApiCallTimeoutException) {
+            why = "the request to " + host + " timed out";
+        } else if (isCausedBy(failure, IOException.class) && !isCausedBy(failure, XMLStreamException.class)) {
             why = host + " can't be reached or closed the connection: " + reason(failure);
         } else {
             why = host + " did not return a valid S3 response: check the endpoint (" + reason(failure) + ")";
@@ -117,6 +129,9 @@ record S3Errors(S3Address address) {
         }
         if (code.equals("RequestTimeTooSkewed")) {
             return "this machine's clock differs from that of " + host + " by more than 15 minutes: correct the clock";
+        }
+        if (code.equals("VirtualHostDomainRequired")) {
+            return host + " accepts the bucket only in the host name: set virtualHosted = true (--virtual-hosted)";
         }
         if (code.equals("NoSuchBucket")) {
             return host + " has no bucket '" + address.bucket()

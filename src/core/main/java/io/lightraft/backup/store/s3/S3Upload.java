@@ -16,8 +16,12 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.CreateMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 /**
  * Writes an object to an S3 store; it exists once {@link #finish} returns. A small object is sent in one request. A
@@ -95,31 +99,24 @@ final class S3Upload extends OutputStream {
                     null);
         }
         if (id == null) {
-            id = store.send(
-                    WRITTEN,
-                    key,
-                    s3 -> required(
-                            s3.createMultipartUpload(request ->
-                                            request.bucket(bucket).key(key).metadata(Map.of(MARK, mark)))
-                                    .uploadId(),
-                            "UploadId"));
+            CreateMultipartUploadRequest begin = CreateMultipartUploadRequest.builder()
+                    .bucket(bucket)
+                    .key(key)
+                    .metadata(Map.of(MARK, mark))
+                    .build();
+            id = store.send(WRITTEN, key, s3 -> s3.createMultipartUpload(begin)).uploadId();
         }
         int number = parts.size() + 1;
         byte[] digest = digest();
         RequestBody body = body();
-        String etag = store.send(
-                WRITTEN,
-                key,
-                s3 -> required(
-                        s3.uploadPart(
-                                        request -> request.bucket(bucket)
-                                                .key(key)
-                                                .uploadId(id)
-                                                .partNumber(number)
-                                                .contentMD5(Base64.getEncoder().encodeToString(digest)),
-                                        body)
-                                .eTag(),
-                        "ETag"));
+        UploadPartRequest part = UploadPartRequest.builder()
+                .bucket(bucket)
+                .key(key)
+                .uploadId(id)
+                .partNumber(number)
+                .contentMD5(Base64.getEncoder().encodeToString(digest))
+                .build();
+        String etag = store.send(WRITTEN, key, s3 -> s3.uploadPart(part, body)).eTag();
         parts.add(CompletedPart.builder().partNumber(number).eTag(etag).build());
         ofParts.update(digest);
         filled = 0;
@@ -127,28 +124,24 @@ final class S3Upload extends OutputStream {
 
     void finish() throws IOException {
         if (id == null) {
-            String digest = Base64.getEncoder().encodeToString(digest());
             RequestBody body = body();
-            store.send(
-                    WRITTEN,
-                    key,
-                    s3 -> required(
-                            s3.putObject(
-                                            request -> request.bucket(bucket)
-                                                    .key(key)
-                                                    .contentMD5(digest),
-                                            body)
-                                    .eTag(),
-                            "ETag"));
+            PutObjectRequest whole = PutObjectRequest.builder()
+                    .bucket(bucket)
+                    .key(key)
+                    .contentMD5(Base64.getEncoder().encodeToString(digest()))
+                    .build();
+            store.send(WRITTEN, key, s3 -> s3.putObject(whole, body));
             return;
         }
         sendPart();
+        CompleteMultipartUploadRequest complete = CompleteMultipartUploadRequest.builder()
+                .bucket(bucket)
+                .key(key)
+                .uploadId(id)
+                .multipartUpload(upload -> upload.parts(parts))
+                .build();
         try {
-            store.send(WRITTEN, key, s3 -> {
-                var result = s3.completeMultipartUpload(request ->
-                        request.bucket(bucket).key(key).uploadId(id).multipartUpload(upload -> upload.parts(parts)));
-                return required(S3Address.first(result.eTag(), result.key(), result.location()), "result");
-            });
+            store.send(WRITTEN, key, s3 -> s3.completeMultipartUpload(complete));
         } catch (PlaceException | NoSuchFileException e) {
             // If the reply was lost, the retry has found the upload gone, although the object is there.
             if (!isStored()) {
@@ -194,13 +187,6 @@ final class S3Upload extends OutputStream {
         MessageDigest digest = md5();
         digest.update(buffer, 0, filled);
         return digest.digest();
-    }
-
-    private static String required(@Nullable String value, String name) throws IOException {
-        if (value == null || value.isEmpty()) {
-            throw new S3Errors.InvalidResponse(name);
-        }
-        return value;
     }
 
     private static MessageDigest md5() {

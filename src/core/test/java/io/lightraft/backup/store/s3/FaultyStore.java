@@ -25,8 +25,8 @@ final class FaultyStore implements AutoCloseable {
 
     static final Map<String, String> KEYS =
             Map.of("AWS_ACCESS_KEY_ID", "the-id", "AWS_SECRET_ACCESS_KEY", "the-secret");
-    static final S3Connection.Timeouts QUICK = new S3Connection.Timeouts(
-            Duration.ZERO, Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ofMinutes(1));
+    static final AwsClients.Timeouts QUICK =
+            new AwsClients.Timeouts(Duration.ofMillis(1), Duration.ofMinutes(1), Duration.ofMinutes(1));
     static final String EMPTY_LIST = "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>";
     static final Answer FINE = xml(200, EMPTY_LIST);
     static final Answer HANG_UP = exchange -> {};
@@ -117,15 +117,15 @@ final class FaultyStore implements AutoCloseable {
     }
 
     /** Opens a place in this store, with negligible pauses between retries. */
-    S3Place open(Map<String, String> environment) throws IOException {
+    S3BackupStore open(Map<String, String> environment) throws IOException {
         return open(new PlaceSettings("s3://shop/a", endpoint(), "eu-north-1", null), environment);
     }
 
-    static S3Place open(PlaceSettings settings, Map<String, String> environment) throws IOException {
-        return new S3Place(settings, environment, new OkHttpTransport(QUICK.silence()), QUICK);
+    static S3BackupStore open(PlaceSettings settings, Map<String, String> environment) throws IOException {
+        return new S3BackupStore(settings, environment, AwsClients.http(QUICK), QUICK);
     }
 
-    S3Place open() throws IOException {
+    S3BackupStore open() throws IOException {
         return open(KEYS);
     }
 

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lightraft.backup.store.api.PlaceException;
 import io.lightraft.backup.store.api.PlaceSettings;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +40,29 @@ class S3AddressTests {
         "s3://shop/a//b, http://localhost:9000, , http://localhost:9000/shop/a//b/log/1",
     })
     void callsAnObject(String to, String endpoint, String region, String url) throws IOException {
+        assertThat(urlsOfARead(new PlaceSettings(to, endpoint, region, null), FaultyStore.KEYS))
+                .containsExactly(url);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://s3.example.com, https://shop.s3.example.com/a/log/1",
+        "http://my_store:9000, http://my_store:9000/shop/a/log/1",
+        "http://127.0.0.1:9000, http://127.0.0.1:9000/shop/a/log/1"
+    })
+    void putsTheBucketIntoTheHostNameIfTheSettingsOrTheProfileAskForIt(
+            String endpoint, String url, @TempDir Path directory) throws IOException {
+        assertThat(urlsOfARead(new PlaceSettings("s3://shop/a", endpoint, null, null, false, true), FaultyStore.KEYS))
+                .containsExactly(url);
+
+        Path config = Files.writeString(directory.resolve("config"), "[default]\ns3 =\n  addressing_style = virtual\n");
+        Map<String, String> environment = new HashMap<>(FaultyStore.KEYS);
+        environment.put("AWS_CONFIG_FILE", config.toString());
+        assertThat(urlsOfARead(new PlaceSettings("s3://shop/a", endpoint, null, null), environment))
+                .containsExactly(url);
+    }
+
+    private static Set<String> urlsOfARead(PlaceSettings settings, Map<String, String> environment) throws IOException {
         Set<String> urls = ConcurrentHashMap.newKeySet();
         SdkHttpClient offline = new SdkHttpClient() {
             @Override
@@ -47,12 +74,10 @@ class S3AddressTests {
             @Override
             public void close() {}
         };
-        PlaceSettings settings = new PlaceSettings(to, endpoint, region, null);
-        try (S3Place place = new S3Place(settings, FaultyStore.KEYS, offline, FaultyStore.QUICK)) {
+        try (S3BackupStore place = new S3BackupStore(settings, environment, offline, FaultyStore.QUICK)) {
             assertThatThrownBy(() -> place.read("log/1")).hasMessageContaining("not sent");
         }
-
-        assertThat(urls).containsExactly(url);
+        return urls;
     }
 
     @Test

@@ -118,7 +118,7 @@ class S3CredentialsTests {
     void renewsAWebIdentityWithTheCurrentTokenAndThenCachesIt() throws IOException {
         useWebIdentity();
         stsAnswer = session("expiring-id", Duration.ofSeconds(30));
-        try (S3Place place = open()) {
+        try (S3BackupStore place = open()) {
             place.list("");
             write("token", "second-token");
             stsAnswer = session("renewed-id", Duration.ofHours(1));
@@ -190,7 +190,7 @@ class S3CredentialsTests {
             exchange.sendResponseHeaders(301, -1);
         };
         try (FaultyStore store = new FaultyStore(elsewhere, FINE);
-                S3Place place =
+                S3BackupStore place =
                         FaultyStore.open(new PlaceSettings("s3://shop", store.endpoint(), null, null), environment)) {
             assertThat(place.list("")).isEmpty();
             assertThat(store.received().get(1).headers().get("Authorization")).contains("/us-east-1/s3/");
@@ -263,13 +263,13 @@ class S3CredentialsTests {
         return Files.writeString(directory.resolve(name), content).toString();
     }
 
-    private S3Place open() throws IOException {
-        return FaultyStore.open(new PlaceSettings("s3://shop", null, null, null, instanceRole), environment);
+    private S3BackupStore open() throws IOException {
+        return FaultyStore.open(new PlaceSettings("s3://shop", null, null, null, instanceRole, false), environment);
     }
 
     /** Returns the Authorization header of a request by a newly opened place. */
     private String signature() throws IOException {
-        try (S3Place place = open()) {
+        try (S3BackupStore place = open()) {
             place.list("");
         }
         return lastSignature();

@@ -67,7 +67,7 @@ class S3FaultsTests {
     })
     void areTriedAgainWhereTheyPass(int status, String code) throws IOException {
         try (FaultyStore store = new FaultyStore(status(status, code), HANG_UP, status(status, code), FINE);
-                S3Place place = store.open()) {
+                S3BackupStore place = store.open()) {
             assertThat(place.list("")).isEmpty();
             assertThat(store.requests()).hasSize(4);
         }
@@ -76,7 +76,7 @@ class S3FaultsTests {
     @Test
     void areTemporaryWhereTheyStay() throws IOException {
         try (FaultyStore store = new FaultyStore(status(503, "SlowDown", "Reduce your rate.")); // for hours
-                S3Place place = store.open()) {
+                S3BackupStore place = store.open()) {
             assertThatThrownBy(() -> place.list(""))
                     .isInstanceOfSatisfying(
                             PlaceException.class,
@@ -89,7 +89,7 @@ class S3FaultsTests {
     @Test
     void areTemporaryWhereNobodyAnswers() throws IOException {
         FaultyStore store = new FaultyStore(FINE);
-        try (S3Place place = store.open()) {
+        try (S3BackupStore place = store.open()) {
             store.close();
             assertThatThrownBy(() -> place.write("log/1", out -> out.write(1)))
                     .isInstanceOfSatisfying(
@@ -107,6 +107,7 @@ class S3FaultsTests {
                 "403 | InvalidAccessKeyId | key the-id of AWS_ACCESS_KEY_ID is unknown",
                 "403 | SignatureDoesNotMatch | secret for access key the-id of AWS_ACCESS_KEY_ID is wrong",
                 "403 | RequestTimeTooSkewed | this machine's clock differs from that of 127.0.0.1",
+                "403 | VirtualHostDomainRequired | set virtualHosted = true",
                 "400 | ExpiredToken | renew it",
                 "404 | NoSuchBucket | 127.0.0.1 has no bucket 'shop': create it, or correct the name",
                 "301 | PermanentRedirect | the bucket 'shop' is not at 127.0.0.1 in region eu-north-1",
@@ -115,7 +116,7 @@ class S3FaultsTests {
             })
     void sayWhatToDoWhereTheyStay(int status, String code, String advice) throws IOException {
         try (FaultyStore store = new FaultyStore(status(status, code));
-                S3Place place = store.open()) {
+                S3BackupStore place = store.open()) {
             assertThatThrownBy(() -> place.read("log/1"))
                     .isInstanceOfSatisfying(
                             PlaceException.class,
@@ -135,7 +136,7 @@ class S3FaultsTests {
         };
         for (Answer answer : List.of(status(400, "AuthorizationHeaderMalformed", inBody), inHeader)) {
             try (FaultyStore store = new FaultyStore(answer);
-                    S3Place place = store.open()) {
+                    S3BackupStore place = store.open()) {
                 assertThatThrownBy(() -> place.list(""))
                         .hasMessageContaining("the bucket 'shop' is in region eu-west-1, not in eu-north-1");
             }
@@ -152,7 +153,7 @@ class S3FaultsTests {
             status(400, "ExpiredToken").give(exchange);
         };
         try (FaultyStore store = new FaultyStore(expired, FINE);
-                S3Place place = store.open(Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toString()))) {
+                S3BackupStore place = store.open(Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toString()))) {
             assertThat(place.list("")).isEmpty();
             assertThat(store.received())
                     .extracting(received -> received.headers().get("x-amz-security-token"))
@@ -166,7 +167,7 @@ class S3FaultsTests {
         new Random(1).nextBytes(body);
         try (FaultyStore store = new FaultyStore(
                         cut(body, 1_500_000), HANG_UP, cut(body, 0), cut(body, 700_000), cut(body, 900_000));
-                S3Place place = store.open();
+                S3BackupStore place = store.open();
                 InputStream in = place.read("log/1")) {
             assertThat(in.readAllBytes()).isEqualTo(body);
             assertThat(store.received().get(1).headers()).containsEntry("If-Match", "\"tag\"");
@@ -177,7 +178,7 @@ class S3FaultsTests {
     void neverEndAReadAsIfItWereWhole() throws IOException {
         byte[] body = new byte[100];
         try (FaultyStore store = new FaultyStore(cut(body, 50), cut(body, 0));
-                S3Place place = store.open();
+                S3BackupStore place = store.open();
                 InputStream in = place.read("log/1")) {
             assertThat(in.readNBytes(50)).hasSize(50);
             assertThatThrownBy(in::read)
@@ -189,7 +190,7 @@ class S3FaultsTests {
     @Test
     void endAReadWhenThePieceIsReplacedMeanwhile() throws IOException {
         try (FaultyStore store = new FaultyStore(cut(new byte[100], 50), status(412, "PreconditionFailed"));
-                S3Place place = store.open();
+                S3BackupStore place = store.open();
                 InputStream in = place.read("log/1")) {
             assertThatThrownBy(in::readAllBytes).isInstanceOf(PlaceException.class);
         }
@@ -198,7 +199,7 @@ class S3FaultsTests {
     @Test
     void tellAMissingPieceFromAMissingBucket() throws IOException {
         try (FaultyStore store = new FaultyStore(status(404, "NoSuchKey"), status(404, "NoSuchBucket"));
-                S3Place place = store.open()) {
+                S3BackupStore place = store.open()) {
             assertThatThrownBy(() -> place.read("log/1")).isInstanceOf(NoSuchFileException.class);
             assertThatThrownBy(() -> place.read("log/1")).isInstanceOf(PlaceException.class);
         }
@@ -212,7 +213,7 @@ class S3FaultsTests {
             exchange.getResponseBody().write(html);
         };
         try (FaultyStore store = new FaultyStore(page);
-                S3Place place = store.open()) {
+                S3BackupStore place = store.open()) {
             for (ThrowingCallable use : List.<ThrowingCallable>of(
                     () -> place.list(""),
                     () -> place.write("log/1", out -> out.write(1)),
@@ -253,13 +254,13 @@ class S3FaultsTests {
         String next = "<NextContinuationToken>x/+=</NextContinuationToken>";
         try (FaultyStore store = new FaultyStore(
                         xml(200, page.formatted(true, next, "1%2B+%C3%BC")), xml(200, page.formatted(false, "", "2")));
-                S3Place place = store.open()) {
+                S3BackupStore place = store.open()) {
             assertThat(place.list("")).containsExactly(new FileInfo("1+ ü", 5), new FileInfo("2", 5));
             assertThat(store.requests().get(1)).contains("continuation-token=x%2F%2B%3D");
         }
         for (String way : List.of("", next)) {
             try (FaultyStore store = new FaultyStore(xml(200, page.formatted(true, way, "1")));
-                    S3Place place = store.open()) {
+                    S3BackupStore place = store.open()) {
                 assertThatThrownBy(() -> place.list("")).hasMessageContaining("truncated object listing");
             }
         }
@@ -323,7 +324,7 @@ class S3FaultsTests {
             Answer shorterThanAnnounced = cut(whole.getBytes(UTF_8), length);
             Answer announcedAsShort = xml(200, whole.substring(0, length));
             try (FaultyStore store = new FaultyStore(shorterThanAnnounced, announcedAsShort, xml(200, whole));
-                    S3Place place = store.open()) {
+                    S3BackupStore place = store.open()) {
                 assertThat(place.list("")).containsExactly(new FileInfo("1", 5));
             }
         }
@@ -332,7 +333,7 @@ class S3FaultsTests {
     @Test
     void givesUpOnAStoreThatNeitherReadsNorAnswers() throws IOException {
         Duration moment = Duration.ofMillis(100);
-        var timeouts = new S3Connection.Timeouts(Duration.ZERO, Duration.ZERO, moment, Duration.ofMinutes(1));
+        var timeouts = new AwsClients.Timeouts(Duration.ofMillis(1), moment, Duration.ofSeconds(2));
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 Place place = open("http://127.0.0.1:" + silent.getLocalPort(), timeouts)) {
             assertTimesOut(() -> place.list(""));
@@ -350,8 +351,7 @@ class S3FaultsTests {
                 LockSupport.parkNanos(10_000_000);
             }
         };
-        var timeouts =
-                new S3Connection.Timeouts(Duration.ZERO, Duration.ZERO, Duration.ofMinutes(1), Duration.ofMillis(300));
+        var timeouts = new AwsClients.Timeouts(Duration.ofMillis(1), Duration.ofMinutes(1), Duration.ofMillis(300));
         try (FaultyStore store = new FaultyStore(trickle);
                 Place place = open(store.endpoint(), timeouts)) {
             assertTimesOut(() -> place.list(""));
@@ -359,12 +359,9 @@ class S3FaultsTests {
         }
     }
 
-    private static Place open(String endpoint, S3Connection.Timeouts timeouts) throws IOException {
-        return new S3Place(
-                new PlaceSettings("s3://shop", endpoint, null, null),
-                KEYS,
-                new OkHttpTransport(timeouts.silence()),
-                timeouts);
+    private static Place open(String endpoint, AwsClients.Timeouts timeouts) throws IOException {
+        return new S3BackupStore(
+                new PlaceSettings("s3://shop", endpoint, null, null), KEYS, AwsClients.http(timeouts), timeouts);
     }
 
     private static void assertTimesOut(ThrowingCallable call) {

@@ -44,7 +44,7 @@ class S3UploadTests {
     void sendsEqualPartsOfTheSizeThatTheWholeFileNeeds() throws IOException {
         int part = S3Upload.partSize(160L << 30);
         try (FaultyStore store = new FaultyStore(BEGUN, FINE, FINE, FINE, COMPLETED);
-                S3Place place = store.open()) {
+                S3BackupStore place = store.open()) {
             place.write("copy", Place.Body.expecting(160L << 30, out -> {
                 out.write(1);
                 out.write(new byte[2 * part]);
@@ -127,7 +127,7 @@ class S3UploadTests {
     @Test
     void sendsNoChecksumButContentMd5() throws IOException {
         try (FaultyStore store = new FaultyStore(BEGUN, FINE, FINE, COMPLETED, FINE);
-                S3Place place = store.open()) {
+                S3BackupStore place = store.open()) {
             uploadTwoParts(store);
             place.write("log/1", out -> out.write(1));
             place.read("log/1").close();
@@ -152,7 +152,7 @@ class S3UploadTests {
     private static void uploadTwoParts(FaultyStore store) throws IOException {
         PlaceSettings settings = new PlaceSettings("s3://shop", store.endpoint(), null, null);
         S3Address address = S3Address.of(settings, Map.of(), name -> null);
-        SdkHttpClient http = new OkHttpTransport(FaultyStore.QUICK.silence());
+        SdkHttpClient http = AwsClients.http(FaultyStore.QUICK);
         S3Credentials credentials = new S3Credentials(FaultyStore.KEYS, false, address.region(), http);
         try (S3Connection connection = new S3Connection(address, credentials, http, FaultyStore.QUICK)) {
             S3Upload upload = new S3Upload(connection, "copy", 2);

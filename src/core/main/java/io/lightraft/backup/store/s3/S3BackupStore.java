@@ -14,16 +14,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Backups in a bucket of an S3 store, or below a prefix in it. Each file is an object. */
-public final class S3Place implements Place {
+public final class S3BackupStore implements Place {
 
     private final S3Address address;
     private final S3Connection store;
 
-    S3Place(PlaceSettings settings, Map<String, String> environment, SdkHttpClient http, S3Connection.Timeouts timeouts)
+    S3BackupStore(
+            PlaceSettings settings, Map<String, String> environment, SdkHttpClient http, AwsClients.Timeouts timeouts)
             throws PlaceException {
         address = S3Address.of(settings, environment, AwsProfiles.read(environment)::property);
         S3Credentials credentials = new S3Credentials(environment, settings.instanceRole(), address.region(), http);
@@ -36,8 +38,13 @@ public final class S3Place implements Place {
      * @param environment the variables from which AWS tools take credentials, endpoint and region
      */
     public static Place open(PlaceSettings settings, Map<String, String> environment) throws IOException {
-        S3Connection.Timeouts timeouts = S3Connection.Timeouts.DEFAULT;
-        return new S3Place(settings, environment, new OkHttpTransport(timeouts.silence()), timeouts);
+        SdkHttpClient http = AwsClients.http(AwsClients.Timeouts.DEFAULT);
+        try {
+            return new S3BackupStore(settings, environment, http, AwsClients.Timeouts.DEFAULT);
+        } catch (PlaceException | RuntimeException e) {
+            http.close();
+            throw e;
+        }
     }
 
     @Override
@@ -66,17 +73,13 @@ public final class S3Place implements Place {
     }
 
     private ListObjectsV2Response page(String prefix, @Nullable String token) throws IOException {
-        return store.send("read", prefix, s3 -> {
-            ListObjectsV2Response page = s3.listObjectsV2(request -> request.bucket(address.bucket())
-                    .prefix(address.prefix() + prefix)
-                    .encodingType(EncodingType.URL)
-                    .continuationToken(token));
-            if (page.isTruncated() == null && page.name() == null) {
-                // The SDK reads an empty body, or a web page, as an empty listing.
-                throw new S3Errors.InvalidResponse("listing");
-            }
-            return page;
-        });
+        ListObjectsV2Request request = ListObjectsV2Request.builder()
+                .bucket(address.bucket())
+                .prefix(address.prefix() + prefix)
+                .encodingType(EncodingType.URL)
+                .continuationToken(token)
+                .build();
+        return store.send("read", prefix, s3 -> s3.listObjectsV2(request));
     }
 
     @Override
