@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.analysis.CommandWrites;
 import io.lightraft.sql.analysis.StatementAnalysis;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.SqliteStateMachine;
@@ -10,7 +11,6 @@ import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.BooleanSupplier;
@@ -84,17 +84,14 @@ final class TableChanges {
             changedAt.values().forEach(index -> unknownChangedAt = Math.max(unknownChangedAt, index));
             changedAt.clear();
         }
-        Settings settings = Objects.requireNonNullElse(
-                entry.command.session().settings(), machine.limits().settings());
-        entry.command.forEachStatement(statement -> {
-            TableSet written =
-                    unknownChangedAt == entry.index ? TableSet.ALL : writes(settings, SqlText.parse(statement.sql()));
-            if (written.isAll()) {
-                unknownChangedAt = entry.index;
-            } else {
-                written.names().forEach(table -> changedAt.put(table, entry.index));
-            }
-        });
+        CommandWrites writes = new CommandWrites(machine.analyzer(), current);
+        writes.add(entry.command);
+        TableSet written = writes.tables();
+        if (written.isAll()) {
+            unknownChangedAt = entry.index;
+        } else {
+            written.names().forEach(table -> changedAt.put(table, entry.index));
+        }
     }
 
     /** Returns the tables that a statement may change. A setting changes what all statements after it do. */
