@@ -9,12 +9,14 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.CachedStatement;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.ConnectionSettings;
 import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Parameters;
-import io.lightraft.sql.connection.PreparedStatements;
+import io.lightraft.sql.connection.Prepared;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.function.DateFunctions;
 import io.lightraft.sql.function.OverridingFunction;
@@ -56,9 +58,6 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
     /** A query that makes SQLite notice a schema change. Merely preparing a statement, as for EXPLAIN, doesn't. */
     private static final String READ_SCHEMA = "SELECT 1 FROM sqlite_schema LIMIT 0";
 
-    /** The longest statement that stays prepared. Longer ones are rarely sent twice, and take a lot of memory. */
-    private static final int MAX_KEPT_CHARS = 4_000;
-
     /** How long after its deadline a query in the background is given up. */
     private static final Duration INTERRUPT_TIME = Duration.ofMillis(200);
 
@@ -72,7 +71,7 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
     final ClusterLimits limits;
 
     private final ConnectionSettings settings;
-    private final PreparedStatements prepared;
+    private final StatementCache statements;
     private final DateFunctions dates;
     private final LongTexts texts;
     private final QueryGuard guard;
@@ -106,7 +105,7 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
         }
         guard = new QueryGuard(connection, limits, stuck);
         settings = new ConnectionSettings(connection);
-        prepared = new PreparedStatements(connection);
+        statements = new StatementCache(connection);
         try {
             setHandler(connection, OPCODES, this);
             sessionFunction("last_insert_rowid", Session::lastInsertRowid);
@@ -222,7 +221,7 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
         session = forSession;
         ofSession = itsSettings;
         settings.use(ofSession);
-        prepared.run("BEGIN");
+        statements.execute("BEGIN");
     }
 
     /** Switches to the session's new settings, and keeps the snapshot. */
@@ -243,7 +242,7 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
     boolean end() {
         session = null;
         try {
-            prepared.run("ROLLBACK");
+            statements.execute("ROLLBACK");
             return !texts.isReplaced() && !settings.needsReopen();
         } catch (SQLException e) {
             return false;
@@ -319,7 +318,7 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
 
     /** Returns the result columns of a statement, without running it. */
     List<Column> columns(String sql) throws SQLException {
-        prepared.run(READ_SCHEMA);
+        statements.execute(READ_SCHEMA);
         try (PreparedStatement prepared = connection.prepareStatement(sql)) {
             return Cursor.describe(prepared);
         }
@@ -371,14 +370,13 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
      * @param known how many rows to skip, as an earlier attempt sent them in the same order; -1 on the first attempt
      */
     private void stream(Statement statement, ResultSink sink, long known) throws IOException, SQLException {
-        boolean keep = false;
         boolean mayBeKept = mayBeKept(statement.sql());
-        try {
-            if (!mayBeKept) {
-                prepared.run(READ_SCHEMA);
-            }
-            ViewColumns.learnFor(statement.sql(), connection);
-            PreparedStatement query = prepared.get(statement.sql());
+        if (!mayBeKept) {
+            statements.execute(READ_SCHEMA);
+        }
+        ViewColumns.learnFor(statement.sql(), connection);
+        CachedStatement cached = statements.get(statement.sql());
+        try (Prepared query = mayBeKept ? cached.take() : cached.prepare()) {
             Parameters.bind(query, statement);
             try (Cursor cursor = new Cursor(query)) {
                 if (known < 0) {
@@ -395,18 +393,15 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
                     rowsSent++;
                 }
             }
-            query.clearParameters(); // they may be large
-            keep = mayBeKept;
-        } finally {
-            if (!keep) {
-                prepared.forget(statement.sql());
+            if (mayBeKept) {
+                query.keep();
             }
         }
     }
 
     /** Whether a statement may stay prepared. EXPLAIN and PRAGMA may not: preparing them fixes part of their answer. */
     private static boolean mayBeKept(String sql) {
-        return sql.length() <= MAX_KEPT_CHARS && sql.regionMatches(true, 0, "SELECT", 0, 6);
+        return StatementCache.accepts(sql) && sql.regionMatches(true, 0, "SELECT", 0, 6);
     }
 
     private void checkTime() throws SQLException {

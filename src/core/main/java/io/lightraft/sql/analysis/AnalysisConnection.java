@@ -3,11 +3,10 @@ package io.lightraft.sql.analysis;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.ConnectionSettings;
-import io.lightraft.sql.connection.PreparedStatements;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.schema.SchemaCatalog;
 import java.nio.file.Path;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.sqlite.SQLiteConnection;
 
@@ -20,13 +19,13 @@ final class AnalysisConnection implements AutoCloseable {
     private final SQLiteConnection connection;
     private final ClusterLimits limits;
     private final ConnectionSettings settings;
-    private final PreparedStatements prepared;
+    private final StatementCache statements;
 
     AnalysisConnection(Path file, ClusterLimits limits) throws SQLException {
         this.limits = limits;
         connection = SqliteConnections.openChecker(file, limits);
         settings = new ConnectionSettings(connection);
-        prepared = new PreparedStatements(connection);
+        statements = new StatementCache(connection);
     }
 
     ClusterLimits limits() {
@@ -40,9 +39,7 @@ final class AnalysisConnection implements AutoCloseable {
 
     /** Returns the version of the file's current schema, which only ever rises. */
     long schemaVersion() throws SQLException {
-        try (ResultSet row = prepared.get("PRAGMA main.schema_version").executeQuery()) {
-            return row.next() ? row.getLong(1) : -1;
-        }
+        return statements.number("PRAGMA main.schema_version");
     }
 
     ProgramTables compile(SchemaCatalog catalog, Settings wanted, String sql) throws SQLException {

@@ -3,7 +3,6 @@ package io.lightraft.sql.apply;
 import io.lightraft.node.api.state.ApplyActivity.Obstacle;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.StateMachine.DiskSpaceWaiter;
-import io.lightraft.sql.apply.EntryRunner.DecodedEntry;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
@@ -126,7 +125,7 @@ final class BatchApplier {
     private void begin(DecodedEntry work) throws SQLException {
         if (database.writer().needsReopen()) {
             database.reopen();
-        } else if (work.recounted().get()) {
+        } else if (work.isFresh() && (database.hasVirtualTables() || work.affectsLaterEntries())) {
             database.readSchemaAnew(); // drops the statements that virtual tables keep prepared
         }
         database.writer().settings().use(settings(work));
@@ -139,13 +138,9 @@ final class BatchApplier {
                 || command instanceof Command.Transaction && !work.heads().isEmpty()) {
             return database.hasDeferredKeys()
                     || settings(work).has(Setting.DEFER_FOREIGN_KEYS)
-                    || work.heads().stream().anyMatch(BatchApplier::affectsLaterEntries);
+                    || work.affectsLaterEntries();
         }
         return command != null && !(command instanceof Command.Part);
-    }
-
-    private static boolean affectsLaterEntries(SqlHead head) {
-        return head.changesSchema() || head.isConfiguration() || CommandExecutor.OF_SAVEPOINTS.contains(head.verb());
     }
 
     /** Returns the schema's version, or -1 unless it shows all that the entry can change for other connections. */
@@ -223,7 +218,7 @@ final class BatchApplier {
         begin(batch.get(0));
         try {
             for (DecodedEntry work : batch) {
-                CommandExecutor.CommandOutcome outcome = execute(work, next);
+                CommandOutcome outcome = execute(work, next);
                 boolean conflict = outcome != null && outcome.is(Replay.CONFLICT);
                 if (batch.size() > 1 && (conflict || changedPlanning(work))) {
                     database.writer().rollback();
@@ -263,7 +258,7 @@ final class BatchApplier {
         return done;
     }
 
-    private CommandExecutor.@Nullable CommandOutcome execute(DecodedEntry work, AppliedState from)
+    private @Nullable CommandOutcome execute(DecodedEntry work, AppliedState from)
             throws CommandExecutor.TransactionLost, SQLException {
         applying = work.entry().index();
         running.start(work, database.writer());
@@ -287,7 +282,7 @@ final class BatchApplier {
         running.start(work, null);
         List<StatementResult> done = List.of(StatementResult.NOTHING);
         AppliedState before = database.state();
-        AppliedState next = entries.after(before, work, CommandExecutor.CommandOutcome.of(done, before));
+        AppliedState next = entries.after(before, work, CommandOutcome.of(done, before));
         StatementResult.Failed refusal = new LoadedDatabase(
                         database, load, EntryRunner.forFeed(work, next.logClockMillis()))
                 .replacePresent(next, work.parts() == null ? null : work.parts().command());

@@ -11,10 +11,11 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.CachedStatement;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.function.StepBudget;
+import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.FeedPragma;
@@ -35,12 +36,13 @@ import org.sqlite.SQLiteException;
  * Runs the statements of one command inside the open transaction. Each statement gets a savepoint, or all share one if
  * the command is atomic. A failed statement leaves nothing behind, except what OR FAIL and RAISE(FAIL) keep when it has
  * its own savepoint.
+ *
+ * <p>A savepoint makes SQLite copy each page that the statement changes. So where the caller can roll back and start
+ * again, a plain write that has always succeeded on this connection gets none. If it fails after all, the attempt is
+ * {@link Inconclusive}. Such shortcuts depend on the cache, and so never show in a result.
  */
 public final class CommandExecutor implements AutoCloseable {
 
-    private static final String SAVEPOINT = "SAVEPOINT _lightraft_entry";
-    static final String ROLLBACK_TO = "ROLLBACK TO _lightraft_entry";
-    private static final String RELEASE = "RELEASE _lightraft_entry";
     static final Set<String> OF_SAVEPOINTS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
 
     /** After these errors SQLite may have rolled back, even for a read. The next write would then commit by itself. */
@@ -52,6 +54,7 @@ public final class CommandExecutor implements AutoCloseable {
     private final WriteConnection writer;
     private final SessionCounts counts;
     private final StatementRunner runner;
+    private final EntrySavepoint savepoint;
     private final RefusedStatements refused;
     private final TableRebuild rebuild;
     private final Rules rules;
@@ -74,6 +77,7 @@ public final class CommandExecutor implements AutoCloseable {
         counts = new SessionCounts(writer);
         rules = new Rules(InternalTables.version(writer.jdbc()));
         runner = new StatementRunner(writer, counts, rules);
+        savepoint = new EntrySavepoint(counts, rules);
         refused = RefusedStatements.read(writer);
         rebuild = new TableRebuild(writer, counts);
         feed = new ChangeRecorder(writer, rules, runner.budget, applies);
@@ -84,31 +88,10 @@ public final class CommandExecutor implements AutoCloseable {
     }
 
     /**
-     * The results of a command, and the values that its session sees afterwards.
-     *
-     * @param ran whether its statements ran now, and their changes are kept
-     */
-    record CommandOutcome(List<StatementResult> results, long lastInsertRowid, long rowsAffected, boolean ran) {
-
-        /** The outcome of a command that leaves the session as it was. */
-        static CommandOutcome of(List<StatementResult> results, AppliedState from) {
-            return new CommandOutcome(results, from.lastInsertRowid(), from.rowsAffected(), false);
-        }
-
-        /**
-         * Whether the only result is the given marker, {@link Replay#CONFLICT} or {@link StatementRunner#TOO_HEAVY}.
-         * Nothing was done then.
-         */
-        boolean is(StatementResult.Failed special) {
-            return results.size() == 1 && results.get(0) == special;
-        }
-    }
-
-    /**
      * Thrown when a statement's failure rolled back the whole transaction (OR ROLLBACK, RAISE(ROLLBACK), an exhausted
      * sequence, an exceeded budget). Everything since BEGIN is lost.
      */
-    public static final class TransactionLost extends Exception {
+    public static sealed class TransactionLost extends Exception {
         final int statement;
         public final StatementResult.Failed failure;
 
@@ -123,10 +106,30 @@ public final class CommandExecutor implements AutoCloseable {
         }
     }
 
+    /** Thrown when a shortcut may have affected a result. Roll back, and run the command again without shortcuts. */
+    static final class Inconclusive extends TransactionLost {
+
+        Inconclusive(int statement, StatementResult.Failed failure) {
+            super(statement, failure);
+        }
+    }
+
+    /** Which shortcuts a statement may take, if it is a plain write. */
+    private enum Shortcuts {
+        NONE,
+        /** SQLite need not have the session's counts. */
+        COUNTS,
+        /** It needs no savepoint either, and its attempt may be {@link Inconclusive}. */
+        ALL
+    }
+
+    /** @param number the statement's position in a {@link Command.Write}; 0 in a transaction */
+    private record Call(Statement statement, CachedStatement text, Moment moment, int number, Shortcuts shortcuts) {}
+
     /**
      * Runs the statements of a write.
      *
-     * @param heads the head of each statement
+     * @param quick whether it may take shortcuts, and use cached statements
      * @param from the state before the command, used if the command carries no session values
      * @param knownLost the statements known to roll back the transaction; they are not run, and fail as they did before
      * @throws TransactionLost if another statement rolled it back; run the command again with that one in {@code
@@ -135,7 +138,7 @@ public final class CommandExecutor implements AutoCloseable {
      */
     CommandOutcome execute(
             Command.Write command,
-            List<SqlHead> heads,
+            boolean quick,
             EntryHeader header,
             AppliedState from,
             Map<Integer, StatementResult.Failed> knownLost)
@@ -147,35 +150,28 @@ public final class CommandExecutor implements AutoCloseable {
         Moment moment = new Moment(header.clockMillis(), header.seed());
         Long sessionRowid = command.session().rowid();
         long startRowid = sessionRowid != null ? sessionRowid : from.lastInsertRowid();
-        // Compiling the feed's triggers would take longer than a small write. Without them, caching isn't worth its
-        // price: every write that exceeds its budget would have to be counted a second time (see StepBudget).
-        runner.begin(writer.limits().steps(), feed.isWatching() && heads.size() == 1);
-        changedSchema = false;
-        ranSetting = false;
-        keysOff = false;
+        beginCommand(writer.limits().steps(), quick);
         if (sessionRowid != null) {
             counts.begin(startRowid, command.session().changes(), 0);
         } else {
             counts.begin(startRowid, 0, from.rowsAffected());
         }
+        Shortcuts shortcuts = quick ? Shortcuts.ALL : Shortcuts.NONE;
         boolean atomic = command.mode() == Mode.ATOMIC;
         if (atomic) {
-            counts.runSavepointStatement(SAVEPOINT);
+            counts.runSavepointStatement(EntrySavepoint.BEGIN);
         }
         List<StatementResult> results = new ArrayList<>(command.statements().size());
         for (int i = 0; i < command.statements().size(); i++) {
             Statement statement = command.statements().get(i);
-            SqlHead head = heads.get(i);
+            CachedStatement text = writer.cache().get(statement.sql());
             if (!atomic && i > 0 && feed.hasPending()) { // each statement is a transaction of its own
                 counts.keepChanges();
                 feed.endTransaction();
                 counts.forgetOwn();
             }
-            StatementResult result = !atomic
-                    ? runInOwnSavepoint(statement, head, moment, i)
-                    : feed.handles(head) && FeedPragma.changesWatches(head)
-                            ? new StatementResult.Failed(SqlErrors.REFUSED, FeedPragma.IN_TRANSACTION)
-                            : attempt(statement, head, moment, i);
+            Call call = new Call(statement, text, moment, i, shortcuts);
+            StatementResult result = atomic ? runInAtomicCommand(call) : run(call);
             results.add(result);
             if (result instanceof StatementResult.Failed failed) {
                 if (atomic) {
@@ -188,7 +184,7 @@ public final class CommandExecutor implements AutoCloseable {
             }
         }
         if (atomic) {
-            counts.runSavepointStatement(RELEASE);
+            counts.runSavepointStatement(EntrySavepoint.RELEASE);
         }
         return new CommandOutcome(results, counts.rowid(), counts.rowsAffected(), true);
     }
@@ -197,11 +193,15 @@ public final class CommandExecutor implements AutoCloseable {
     public void start(SessionValues session, long previousRowid) throws SQLException {
         Long rowid = session.rowid();
         lost = Map.of();
-        runner.begin(StepBudget.UNLIMITED, true);
+        beginCommand(StepBudget.UNLIMITED, true);
+        counts.begin(rowid != null ? rowid : previousRowid, session.changes(), 0);
+    }
+
+    private void beginCommand(long steps, boolean cached) {
+        runner.begin(steps, cached);
         changedSchema = false;
         ranSetting = false;
         keysOff = false;
-        counts.beginLazily(rowid != null ? rowid : previousRowid, session.changes(), 0);
     }
 
     /** Makes statements throw SQLITE_INTERRUPT once a condition holds. */
@@ -220,7 +220,7 @@ public final class CommandExecutor implements AutoCloseable {
 
     /** Runs a statement that is being recorded, after {@link #start}. */
     public StatementResult step(RecordedStatement recorded) throws TransactionLost, SQLException {
-        StatementResult result = repeat(recorded);
+        StatementResult result = run(recorded, Shortcuts.COUNTS);
         if (result == SEQUENCE_EXHAUSTED && !rules.failsOnlyTheStatementOfAnExhaustedSequence()) {
             throw new TransactionLost(0, SEQUENCE_EXHAUSTED); // as in SQLite before 3.55, which other nodes may have
         }
@@ -244,20 +244,34 @@ public final class CommandExecutor implements AutoCloseable {
             throws TransactionLost, SQLException {
         lost = known == null ? Map.of() : Map.of(0, known);
         try {
-            return repeat(recorded);
+            return run(recorded, Shortcuts.NONE);
         } finally {
             lost = Map.of();
         }
     }
 
+    /**
+     * Runs a recorded statement that is expected to succeed, after {@link #start}.
+     *
+     * @throws TransactionLost possibly on any failure, which then is not undone
+     */
+    public StatementResult redo(RecordedStatement recorded) throws TransactionLost, SQLException {
+        return run(recorded, Shortcuts.ALL);
+    }
+
+    /** Runs a recorded statement without shortcuts, after {@link #start}. */
     StatementResult repeat(RecordedStatement recorded) throws TransactionLost, SQLException {
-        counts.ready();
+        return run(recorded, Shortcuts.NONE);
+    }
+
+    private StatementResult run(RecordedStatement recorded, Shortcuts shortcuts) throws TransactionLost, SQLException {
         Statement statement = recorded.statement();
-        SqlHead head = SqlHead.of(statement.sql());
-        if (!OF_SAVEPOINTS.contains(head.verb())) {
-            return runInOwnSavepoint(statement, head, recorded.moment(), 0);
+        CachedStatement text = writer.cache().get(statement.sql());
+        if (!OF_SAVEPOINTS.contains(text.head().verb())) {
+            return run(new Call(statement, text, recorded.moment(), 0, shortcuts));
         }
-        try (PreparedStatement prepared = writer.connection().prepareStatement(statement.sql())) {
+        counts.ready();
+        try (PreparedStatement prepared = text.prepare()) {
             prepared.execute();
             runner.undone();
             return counted();
@@ -284,147 +298,142 @@ public final class CommandExecutor implements AutoCloseable {
         return ranSetting;
     }
 
-    private StatementResult runInOwnSavepoint(Statement statement, SqlHead head, Moment moment, int number)
-            throws TransactionLost, SQLException {
+    private StatementResult runInAtomicCommand(Call call) throws TransactionLost, SQLException {
+        SqlHead head = call.text.head();
+        if (feed.handles(head) && FeedPragma.changesWatches(head)) {
+            return new StatementResult.Failed(SqlErrors.REFUSED, FeedPragma.IN_TRANSACTION);
+        }
+        prepareCounts(call);
+        return attempt(call, true);
+    }
+
+    /** Gives SQLite the session's counts, unless the statement may do without. Returns whether it may. */
+    private boolean prepareCounts(Call call) throws SQLException {
+        boolean isPlain = call.shortcuts != Shortcuts.NONE && runner.isPlainWrite(call.text);
+        if (isPlain) {
+            counts.follow(call.text.head().inserts());
+        } else {
+            counts.ready();
+        }
+        return isPlain;
+    }
+
+    /** Runs a statement, and undoes it if it fails. */
+    private StatementResult run(Call call) throws TransactionLost, SQLException {
+        boolean isPlain = prepareCounts(call);
+        boolean isReliable = call.text.isPrepared() && !StatementFacts.of(call.text).hasFailed;
+        if (call.shortcuts == Shortcuts.ALL && isPlain && isReliable) {
+            return attempt(call, false);
+        }
+        int number = call.number;
         long rowidBefore = counts.rowid();
-        begin(number);
-        StatementResult result = attempt(statement, head, moment, number);
+        savepoint.begin(number);
+        StatementResult result = attempt(call, true);
         if (result instanceof StatementResult.Failed failed) {
-            counts.failed((lost.containsKey(number) || runner.ran()) && head.countsRows());
-            if (failed.code() > 0 && (failed.code() & 0xFF) == SqlErrors.CONSTRAINT) {
+            boolean counted = (lost.containsKey(number) || runner.ran())
+                    && call.text.head().countsRows();
+            counts.failed(counted, SqlErrors.isConstraint(failed.code()));
+            if (SqlErrors.isConstraint(failed.code())) {
                 // SQLite has already undone what it should; OR FAIL and RAISE(FAIL) keep the earlier changes.
-                afterFailure(RELEASE, number, failed);
+                savepoint.releaseAfter(number, failed);
                 counts.undone(rowidBefore);
                 return result;
             }
             if (failed.code() == SqlErrors.FULL) {
-                afterFailure(ROLLBACK_TO, number, failed);
-                if (isOfSequence(statement)) {
+                savepoint.rollBackAfter(number, failed);
+                if (Rowids.takesFromSequence(writer.connection(), call.statement.sql())) {
                     failed = SEQUENCE_EXHAUSTED;
                     result = failed;
                 }
             }
             undo(number, failed, rowidBefore);
         }
-        markOrBlame(RELEASE, number);
+        savepoint.release(number);
         return result;
     }
 
-    private void begin(int number) throws TransactionLost, SQLException {
-        markOrBlame(SAVEPOINT, number - 1);
-    }
-
-    /**
-     * Runs a savepoint statement, and blames a failure on statement number {@code writer}. A full-text index writes a
-     * statement's changes only when the next savepoint begins or the statement's own ends. So if the index's tables are
-     * inconsistent, it is that statement that failed.
-     */
-    private void markOrBlame(String savepoint, int writer) throws TransactionLost, SQLException {
-        try {
-            counts.runSavepointStatement(savepoint);
-        } catch (SQLException e) {
-            if (writer < 0 || !rules.blamesStatementsForFullTextErrors() || !SqlErrors.isDeterministic(e)) {
-                throw e;
-            }
-            throw new TransactionLost(writer, SqlErrors.failed(e));
-        }
-    }
-
-    private StatementResult attempt(Statement statement, SqlHead head, Moment moment, int number)
-            throws TransactionLost, SQLException {
+    /** @param undoable whether there is a savepoint to which a failure can be rolled back */
+    private StatementResult attempt(Call call, boolean undoable) throws TransactionLost, SQLException {
+        SqlHead head = call.text.head();
         boolean isPragma = head.verb().equals("PRAGMA") && !feed.handles(head);
-        boolean isSetting = isPragma && SqlText.parse(statement.sql()).setting() != null;
+        boolean isSetting = isPragma && SqlText.parse(call.statement.sql()).setting() != null;
         ranSetting |= isSetting;
-        changedSchema |= head.changesSchema() || isPragma && !isSetting;
+        changedSchema |= head.changesSchema() || (isPragma && !isSetting);
         counts.keepChanges();
-        StatementResult.Failed refusal = refused.refusal(statement);
+        StatementResult.Failed known = knownFailure(call);
+        StatementResult result = known != null ? known : runWithFeed(call, head);
+        if (runner.needsRecount()) {
+            throw new Inconclusive(call.number, StatementRunner.TOO_HEAVY);
+        }
+        if (result instanceof StatementResult.Failed failed) {
+            StatementFacts.of(call.text).hasFailed = true;
+            boolean countIsUncertain = counts.hasDeferred() && runner.ran() && !SqlErrors.isConstraint(failed.code());
+            if (!undoable || (countIsUncertain && call.shortcuts == Shortcuts.ALL)) {
+                throw new Inconclusive(call.number, failed);
+            }
+            boolean isUnreadable = failed.code() == SqlErrors.CORRUPT && known == null;
+            if (failed.code() == SqlErrors.TOO_HEAVY || isUnreadable) {
+                throw new TransactionLost(call.number, failed);
+            }
+        }
+        return result;
+    }
+
+    /** Returns the result of a statement that must not run, or null if it may. */
+    private StatementResult.@Nullable Failed knownFailure(Call call) throws SQLException {
+        StatementResult.Failed refusal = refused.refusal(call.statement);
         if (refusal != null) {
             return refusal;
         }
-        StatementResult.Failed known = lost.get(number);
-        if (known == StatementRunner.LONG_TEXTS) {
+        StatementResult.Failed known = lost.get(call.number);
+        if (StatementRunner.LONG_TEXTS.equals(known)) {
             runner.takeLongTexts();
-            known = null;
+            return null;
         }
         if (known != null && known.code() == SqlErrors.FULL) {
-            if (isOfSequence(statement)) {
+            if (Rowids.takesFromSequence(writer.connection(), call.statement.sql())) {
                 return SEQUENCE_EXHAUSTED;
             }
-            lost.remove(number); // it will succeed once there is space
+            lost.remove(call.number); // it will succeed once there is space
             throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
         }
-        StatementResult result = known != null ? known : runWithFeed(statement, head, moment, number);
-        if (result instanceof StatementResult.Failed failed
-                && (failed == StatementRunner.TOO_HEAVY
-                        || failed == StatementRunner.LONG_TEXTS
-                        || failed.code() == SqlErrors.CORRUPT && known == null)) {
-            throw new TransactionLost(number, failed);
-        }
-        return result;
+        return known;
     }
 
-    private StatementResult runWithFeed(Statement statement, SqlHead head, Moment moment, int number)
-            throws SQLException {
-        feed.beforeStatement(statement.sql(), head);
-        if (!feed.handles(head)) {
-            return feed.afterStatement(head, runOne(statement, head, moment, number));
+    private StatementResult runWithFeed(Call call, SqlHead head) throws SQLException {
+        String sql = call.statement.sql();
+        feed.beforeStatement(sql, head);
+        if (feed.handles(head)) {
+            StatementResult failure = feed.run(sql, head, call.moment.clockMillis());
+            counts.forgetOwn();
+            changedSchema |= feed.hasChangedTriggers();
+            return failure != null ? failure : counted();
         }
-        StatementResult failure = feed.run(statement.sql(), head, moment.clockMillis());
-        counts.forgetOwn();
-        changedSchema |= feed.hasChangedTriggers();
-        return failure != null ? failure : counted();
-    }
-
-    /**
-     * Runs a statement, and emulates {@code PRAGMA foreign_keys=OFF}. Scripts that rebuild a table rely on it when they
-     * drop the old table, but SQLite ignores it within a transaction.
-     */
-    private StatementResult runOne(Statement statement, SqlHead head, Moment moment, int number) throws SQLException {
+        // Scripts that rebuild a table rely on PRAGMA foreign_keys=OFF, but SQLite ignores it within a transaction.
         if (head.verb().equals("PRAGMA") && rules.emulatesForeignKeysOff()) {
-            SqlText pragma = SqlText.parse(statement.sql());
+            SqlText pragma = SqlText.parse(sql);
             keysOff |= pragma.setting() == Setting.FOREIGN_KEYS && !pragma.on();
         }
         StatementResult result = keysOff
-                ? rebuild.runWithKeysOff(statement, head, step -> runner.execute(step, head, moment, number))
-                : runner.execute(statement, head, moment, number);
-        return result instanceof StatementResult.Failed failed && rules.dropUnusableVirtualTables()
-                ? rebuild.dropIfUnusable(head, failed, step -> runner.execute(step, head, moment, number))
-                : result;
+                ? rebuild.runWithKeysOff(call.statement, head, stepsOf(call))
+                : runner.execute(call.statement, call.text, head, call.moment, call.number);
+        if (result instanceof StatementResult.Failed failed && rules.dropUnusableVirtualTables()) {
+            result = rebuild.dropIfUnusable(head, failed, stepsOf(call));
+        }
+        return feed.afterStatement(head, result);
     }
 
-    /**
-     * Whether a statement takes a number from an AUTOINCREMENT key. SQLite reports "full" both for a full disk, which
-     * is a failure of the node, and for an exhausted key, which is an ordinary result.
-     */
-    private boolean isOfSequence(Statement statement) throws SQLException {
-        // NewRowid has the register of the highest number so far in P3 when the key is AUTOINCREMENT.
-        return SqliteConnections.program(writer.connection(), statement.sql()).stream()
-                .anyMatch(step -> step.opcode().equals("NewRowid") && step.p3() != 0);
+    private TableRebuild.Run stepsOf(Call call) {
+        return step -> runner.execute(step, writer.cache().get(step.sql()), call.text.head(), call.moment, call.number);
     }
 
     private void undo(int number, StatementResult.Failed failure, long rowidBefore)
             throws TransactionLost, SQLException {
-        afterFailure(ROLLBACK_TO, number, failure);
+        savepoint.rollBackAfter(number, failure);
         if (failure.code() == SqlErrors.FULL) {
             throw new TransactionLost(number, failure); // the cause is found when the entry runs alone
         }
         counts.undone(rowidBefore);
-    }
-
-    /**
-     * Releases or rolls back to the savepoint. This must come first after every failure: it is the only way to learn
-     * whether the transaction still exists.
-     */
-    private void afterFailure(String savepoint, int number, StatementResult.Failed failure)
-            throws TransactionLost, SQLException {
-        try {
-            counts.runSavepointStatement(savepoint);
-        } catch (SQLException e) {
-            if (SqlErrors.message(e).startsWith("no such savepoint")) {
-                throw new TransactionLost(number, failure);
-            }
-            throw e;
-        }
     }
 
     /** Releases this executor's resources, but leaves the writer open. */

@@ -3,11 +3,11 @@ package io.lightraft.sql.apply;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Cursor;
+import io.lightraft.sql.connection.Prepared;
 import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.function.LongTextFunctions;
 import io.lightraft.sql.table.RunningHash;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +84,7 @@ final class ContentHash {
      */
     private void add(String query, Consumer<@Nullable Object[]> reader) throws SQLException {
         hash = RunningHash.foldValues(hash, query);
-        try (PreparedStatement select = connection.prepareStatement(query);
+        try (Prepared select = Prepared.once(connection.unwrap(SQLiteConnection.class), query);
                 Cursor cursor = new Cursor(select)) {
             for (@Nullable Object[] row = cursor.next(); row != null; row = cursor.next()) {
                 hash = RunningHash.foldValues(hash, row);

@@ -4,7 +4,6 @@ import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.node.api.state.UnappliableEntryException;
-import io.lightraft.sql.apply.CommandExecutor.CommandOutcome;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
@@ -22,19 +21,15 @@ import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.RunningHash;
-import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Applies one entry of the log to the database, within an open transaction. Confined to the apply worker. */
-record EntryRunner(OpenDatabase database) {
+final class EntryRunner {
 
     private static final StatementResult PARTS_MISSING = new StatementResult.Failed(
             SqlErrors.NOT_DONE, "the write expired: its remaining parts did not arrive within an hour. Send it again.");
@@ -42,39 +37,14 @@ record EntryRunner(OpenDatabase database) {
     private static final int KNOWS_REFUSED_STATEMENTS = 4;
     private static final int MAX_SHORT_TRANSACTION = 1_000;
 
-    /**
-     * An entry, its decoded command, and what earlier attempts to apply it have found.
-     *
-     * @param command null if there is nothing to run
-     * @param heads the head of each statement, if the command is a {@link Command.Write} or a short transaction
-     * @param parts the parts that the command was assembled from; null if it came in one piece
-     * @param lost the statements known to roll back the transaction, as in {@link CommandExecutor#execute}
-     * @param recounted whether its steps are being counted again, on a connection without earlier prepared statements
-     * @param refused the results, once COMMIT has refused the whole entry; otherwise empty
-     * @param givenUp whether no node can apply the entry, so that it is refused without being run
-     */
-    record DecodedEntry(
-            CommittedEntry entry,
-            @Nullable Command command,
-            List<SqlHead> heads,
-            Command.@Nullable Assembled parts,
-            Map<Integer, StatementResult.Failed> lost,
-            AtomicBoolean recounted,
-            List<StatementResult> refused,
-            boolean givenUp) {
+    private final OpenDatabase database;
 
-        DecodedEntry(CommittedEntry entry, @Nullable Command command, Command.@Nullable Assembled parts) {
-            this(entry, command, heads(command), parts, new HashMap<>(), new AtomicBoolean(), new ArrayList<>(), false);
-        }
+    EntryRunner(OpenDatabase database) {
+        this.database = database;
+    }
 
-        private static List<SqlHead> heads(@Nullable Command command) {
-            boolean isShort = command instanceof Command.Transaction some && some.statements() instanceof List;
-            List<SqlHead> heads = new ArrayList<>();
-            if (command instanceof Command.Write || command instanceof Command.Transaction && isShort) {
-                command.forEachStatement(statement -> heads.add(SqlHead.of(statement.sql())));
-            }
-            return heads;
-        }
+    private DecodedEntry decoded(CommittedEntry entry, @Nullable Command command, Command.@Nullable Assembled parts) {
+        return new DecodedEntry(entry, command, parts, database.writer().cache());
     }
 
     /**
@@ -85,7 +55,7 @@ record EntryRunner(OpenDatabase database) {
     DecodedEntry work(CommittedEntry entry) {
         EntryHeader header = entry.header();
         if (header == null || database.skips(entry.index())) {
-            return new DecodedEntry(entry, null, null);
+            return decoded(entry, null, null);
         }
         try {
             if (header.formatVersion() != EntryHeader.FORMAT_VERSION) {
@@ -99,7 +69,7 @@ record EntryRunner(OpenDatabase database) {
                         + ", which this release does not support (it supports up to "
                         + Rules.NEWEST.version() + "); start a newer release");
             }
-            return new DecodedEntry(entry, withStatements(command), null);
+            return decoded(entry, withStatements(command), null);
         } catch (IllegalArgumentException e) {
             throw new UnappliableEntryException(entry.index(), String.valueOf(e.getMessage()), e);
         }
@@ -123,9 +93,9 @@ record EntryRunner(OpenDatabase database) {
     DecodedEntry givenUp(CommittedEntry entry) {
         Command command = work(entry).command();
         Command.Assembled parts = command instanceof Command.Assembled whole ? whole : null;
-        List<StatementResult> result = List.of(RefusedStatements.failure(entry.index()));
-        return new DecodedEntry(
-                entry, command, DecodedEntry.heads(command), parts, Map.of(), new AtomicBoolean(), result, true);
+        DecodedEntry work = decoded(entry, command, parts);
+        work.giveUp();
+        return work;
     }
 
     /**
@@ -148,7 +118,7 @@ record EntryRunner(OpenDatabase database) {
         }
         Command command =
                 CommandCodec.decode(CommandParts.read(() -> database.writer().jdbc(), whole));
-        return new DecodedEntry(work.entry(), command, whole);
+        return decoded(work.entry(), command, whole);
     }
 
     /**
@@ -212,20 +182,14 @@ record EntryRunner(OpenDatabase database) {
             throws TransactionLost, SQLException {
         WriteConnection writer = database.writer();
         if (command instanceof Command.Write write) {
-            try {
-                return database.executor().execute(write, work.heads(), header, from, work.lost());
-            } catch (TransactionLost loss) {
-                boolean recounts = loss.failure == StatementRunner.TOO_HEAVY
-                        && (database.hasVirtualTables()
-                                || database.executor().feed().isWatching())
-                        && work.recounted().compareAndSet(false, true);
-                if (!recounts) {
-                    work.lost().put(loss.statement, loss.failure);
-                }
-                throw loss;
-            }
+            return runWrite(work, write, header, from);
         } else if (command instanceof Command.Transaction transaction) {
-            return Replay.replay(database.executor(), transaction, from, work.lost());
+            try {
+                return Replay.replay(database.executor(), transaction, work.isQuick(), from, work.lost());
+            } catch (CommandExecutor.Inconclusive e) {
+                work.makeFresh();
+                throw e;
+            }
         } else if (command instanceof Command.FailedWrite failed) {
             return CommandOutcome.of(failed.results(), from);
         } else if (command instanceof Command.Import rows) {
@@ -255,6 +219,26 @@ record EntryRunner(OpenDatabase database) {
             throw new IllegalStateException("unsupported command type: " + command.getClass());
         }
         return CommandOutcome.of(List.of(), from);
+    }
+
+    private CommandOutcome runWrite(DecodedEntry work, Command.Write write, EntryHeader header, AppliedState from)
+            throws TransactionLost, SQLException {
+        try {
+            return database.executor().execute(write, work.isQuick(), header, from, work.lost());
+        } catch (CommandExecutor.Inconclusive e) {
+            work.makeFresh();
+            throw e;
+        } catch (TransactionLost loss) {
+            // Virtual tables keep statements of their own prepared, which may have added to the count.
+            boolean mayBeMiscounted =
+                    database.hasVirtualTables() || database.executor().feed().isWatching();
+            if (loss.failure.equals(StatementRunner.TOO_HEAVY) && mayBeMiscounted && !work.isFresh()) {
+                work.makeFresh();
+            } else {
+                work.lost().put(loss.statement, loss.failure);
+            }
+            throw loss;
+        }
     }
 
     /** The state after an entry. */

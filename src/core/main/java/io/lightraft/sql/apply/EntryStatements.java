@@ -3,7 +3,6 @@ package io.lightraft.sql.apply;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
-import io.lightraft.sql.apply.EntryRunner.DecodedEntry;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.ImportStep;
@@ -160,7 +159,7 @@ public final class EntryStatements {
             begin(write);
             try {
                 if (database.executor()
-                        .execute(write, work.heads(), header, database.state(), lost)
+                        .execute(write, false, header, database.state(), lost)
                         .ran()) {
                     return;
                 }

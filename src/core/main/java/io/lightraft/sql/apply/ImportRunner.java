@@ -1,9 +1,7 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.node.api.state.EntryHeader;
-import io.lightraft.sql.apply.CommandExecutor.CommandOutcome;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
-import io.lightraft.sql.apply.EntryRunner.DecodedEntry;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.ImportStep;

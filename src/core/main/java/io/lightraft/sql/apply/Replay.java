@@ -27,17 +27,19 @@ public final class Replay {
     /**
      * Runs the statements in the open transaction. If the outcome is {@link #CONFLICT}, the caller must roll back.
      *
+     * @param quick whether it may take shortcuts
      * @param failing the statements that are known to roll back the SQLite transaction, by their numbers
      * @throws CommandExecutor.TransactionLost after adding one to {@code failing}; roll back, and call this again
      * @throws SQLException on a failure of this node
      */
-    static CommandExecutor.CommandOutcome replay(
+    static CommandOutcome replay(
             CommandExecutor executor,
             Command.Transaction transaction,
+            boolean quick,
             AppliedState from,
             Map<Integer, StatementResult.Failed> failing)
             throws SQLException, CommandExecutor.TransactionLost {
-        CommandExecutor.CommandOutcome conflict = CommandExecutor.CommandOutcome.of(List.of(CONFLICT), from);
+        CommandOutcome conflict = CommandOutcome.of(List.of(CONFLICT), from);
         if (transaction.base() != from.lastSqlIndex()) {
             return conflict;
         }
@@ -49,12 +51,15 @@ public final class Replay {
         int number = 0;
         try {
             for (RecordedStatement recorded : transaction.statements()) {
-                StatementResult result = executor.repeat(recorded, failing.get(number));
+                StatementResult result =
+                        quick ? executor.redo(recorded) : executor.repeat(recorded, failing.get(number));
                 digest = RunningHash.fold(digest, number++, List.of(result));
                 if (keepsAll) {
                     results.add(result);
                 }
             }
+        } catch (CommandExecutor.Inconclusive e) {
+            throw e;
         } catch (CommandExecutor.TransactionLost lost) {
             if (lost.failure.code() == SqlErrors.FULL) {
                 throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
@@ -66,7 +71,7 @@ public final class Replay {
         }
         StatementResult.Changed last = executor.counted();
         return digest == transaction.digest()
-                ? new CommandExecutor.CommandOutcome(
+                ? new CommandOutcome(
                         keepsAll ? results : List.of(last), last.lastInsertRowid(), last.rowsAffected(), true)
                 : conflict;
     }

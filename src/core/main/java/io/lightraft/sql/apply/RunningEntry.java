@@ -2,7 +2,6 @@ package io.lightraft.sql.apply;
 
 import io.lightraft.node.api.state.ApplyActivity;
 import io.lightraft.node.api.state.ApplyActivity.Obstacle;
-import io.lightraft.sql.apply.EntryRunner.DecodedEntry;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;

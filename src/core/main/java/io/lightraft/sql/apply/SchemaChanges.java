@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.LikeInSchema;
@@ -50,10 +51,12 @@ final class SchemaChanges {
             "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
 
     private final WriteConnection writer;
+    private final Rules rules;
     /** Tables that are named like shadow tables, but are known not to be. */
     private final Set<String> ordinary = new HashSet<>();
 
-    SchemaChanges(WriteConnection writer) {
+    SchemaChanges(WriteConnection writer, Rules rules) {
+        this.rules = rules;
         this.writer = writer;
     }
 
@@ -64,6 +67,9 @@ final class SchemaChanges {
 
     /** Checks a statement that is about to run. Returns the failure to report, or null if it may run. */
     StatementResult.@Nullable Failed complaint(String sql, SqlHead head) throws SQLException {
+        if (!rules.checksSchemaChanges()) {
+            return rules.refusesLikeInSchema() ? complaintOfLike(sql, head) : null;
+        }
         if (head.isSchemaTable()) {
             VirtualTableRow row = VirtualTableRow.of(sql);
             return row == null ? null : complaint(row);
@@ -76,7 +82,7 @@ final class SchemaChanges {
      * Refuses LIKE in an index, as SQLite did under versions 2 and 3 of the rules, where every connection had set
      * case_sensitive_like. Returns null if the statement may run.
      */
-    StatementResult.@Nullable Failed complaintOfLike(String sql, SqlHead head) throws SQLException {
+    private StatementResult.@Nullable Failed complaintOfLike(String sql, SqlHead head) throws SQLException {
         if (!head.verb().equals("CREATE") || !AsciiCase.contains(sql, "like")) {
             return null;
         }
@@ -91,9 +97,15 @@ final class SchemaChanges {
      * once had an AUTOINCREMENT table, and must not fail because of it.
      */
     boolean emptiesMissingSequence(SqlHead head) throws SQLException {
-        return head.verb().equals("DELETE")
+        return rules.ignoresMissingSequenceTable()
+                && head.verb().equals("DELETE")
                 && "sqlite_sequence".equalsIgnoreCase(head.table())
                 && writer.number("SELECT count(*) FROM main.sqlite_schema WHERE name = 'sqlite_sequence'") == 0;
+    }
+
+    /** Whether a statement inserts a virtual table's row into the schema, as a dump does, and is allowed to. */
+    boolean isWrittenByHand(String sql, SqlHead head) {
+        return head.isSchemaTable() && writer.settings().isWritableSchema() && VirtualTableRow.of(sql) != null;
     }
 
     private static StatementResult.@Nullable Failed refusal(@Nullable String complaint) {

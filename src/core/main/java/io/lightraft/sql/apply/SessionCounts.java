@@ -3,19 +3,15 @@ package io.lightraft.sql.apply;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.OverridingFunction;
 import java.sql.SQLException;
-import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteUpdateListener;
 import org.sqlite.core.DB;
 
 /**
  * Makes last_insert_rowid() and changes() on the writer's connection return the values of the command's session,
- * whatever the connection did before. The only way to set them in SQLite is to change rows.
+ * whatever the connection did before. The only way to set them in SQLite is to change rows, which takes as long as a
+ * small write. So that waits until a statement could see them, and until then the values are only kept here.
  */
 final class SessionCounts {
-
-    private static final String ASKED_IN_SCHEMA = """
-            SELECT EXISTS(SELECT 1 FROM (SELECT name, sql FROM main.sqlite_schema
-              UNION ALL SELECT name, sql FROM temp.sqlite_schema)
-            WHERE instr(lower(sql), 'changes') AND name NOT GLOB '_lightraft_*')""";
 
     /**
      * Stands in for any larger count, because setting SQLite's count means changing that many rows. A trigger is
@@ -26,8 +22,19 @@ final class SessionCounts {
     private final WriteConnection writer;
     private final DB database;
     private long rowid;
-    /** Whether SQLite's own values are still another session's; see {@link #beginLazily}. */
+    /** Whether SQLite's own values are still another session's. */
     private boolean pending;
+
+    /** Whether the current statement's rowid comes from {@link #insertedRowid} instead of from SQLite's own value. */
+    private boolean followsRows;
+
+    private boolean isInsert;
+
+    /** The last rowid that the update hook has reported as inserted, since {@link #follow}. */
+    private long insertedRowid;
+
+    /** Whether a statement of this command has succeeded before SQLite had the session's values. */
+    private boolean hasDeferred;
 
     private long rowsAffected;
 
@@ -37,40 +44,53 @@ final class SessionCounts {
     /** Whether SQLite's own count is the session's. If not, a count of 0 means that no statement has set it. */
     private boolean exact;
 
-    /** Whether anything in the schema may call changes(); null if the schema may have changed. */
-    private @Nullable Boolean askedInSchema;
-
     SessionCounts(WriteConnection writer) throws SQLException {
         this.writer = writer;
         database = writer.connection().getDatabase();
         // An always empty table, used to set last_insert_rowid(). Temporary, as a read-only transaction may not write.
         writer.execute("CREATE TEMP TABLE _lightraft_rowid(id INTEGER PRIMARY KEY) STRICT");
         OverridingFunction.define(writer.connection(), "changes", 0, 0, arguments -> changes());
+        writer.addUpdateListener((type, schema, table, written) -> {
+            if (type == SQLiteUpdateListener.Type.INSERT) {
+                insertedRowid = written;
+            }
+        });
     }
 
     /**
-     * Starts a command with its session's values.
+     * Starts a command with its session's values. Each write must be preceded by {@link #ready} or {@link #follow}.
      *
      * @param affected the row count to report for a statement that changes no rows
      */
-    void begin(long sessionRowid, long sessionChanges, long affected) throws SQLException {
-        beginLazily(sessionRowid, sessionChanges, affected);
-        ready();
-    }
-
-    /** Like {@link #begin}, but {@link #ready} must be called before any statement that could see the values. */
-    void beginLazily(long sessionRowid, long sessionChanges, long affected) {
+    void begin(long sessionRowid, long sessionChanges, long affected) {
         rowsAffected = affected;
         rowid = sessionRowid;
         changesBefore = sessionChanges;
         pending = true;
+        hasDeferred = false;
     }
 
+    /** Prepares for a statement that may see the session's values. */
     void ready() throws SQLException {
+        followsRows = false;
         if (pending) {
             startFrom(rowid);
-            pending = false;
         }
+    }
+
+    /** Prepares for a write that can't see the session's values, and inserts rows only itself or not at all. */
+    void follow(boolean inserts) {
+        followsRows = true;
+        isInsert = inserts;
+        insertedRowid = rowid;
+    }
+
+    /**
+     * Whether changes() may be wrong after a statement that failed as it began to run. SQLite then leaves its own count
+     * as it was, and that can't be told from a count that it has reset.
+     */
+    boolean hasDeferred() {
+        return hasDeferred;
     }
 
     long rowid() {
@@ -82,29 +102,21 @@ final class SessionCounts {
         return rowsAffected;
     }
 
-    /** Clears the cache. Call this after a schema change, or when one is undone. */
-    void forgetSchema() {
-        askedInSchema = null;
+    /** Whether changes() is not 0, so that {@link #readyForTriggers} may be needed. */
+    boolean hasChanges() {
+        return changesBefore != 0;
     }
 
     /**
-     * Prepares for a statement that may fire triggers. Inside a trigger, a count of 0 means that the previous statement
+     * Prepares for a statement whose triggers may call changes(). Inside a trigger, a count of 0 means that the previous statement
      * found no row: {@code INSERT ... WHERE changes() = 0}. So SQLite's own count must be right from the start, or be
      * {@link #MANY}.
      */
     void readyForTriggers() throws SQLException {
-        if (changesBefore == 0) {
-            return;
+        if (database.changes() == 0) {
+            set(rowid, Math.min(changesBefore, MANY));
         }
-        if (askedInSchema == null) {
-            askedInSchema = writer.number(ASKED_IN_SCHEMA) > 0;
-        }
-        if (askedInSchema) {
-            if (database.changes() == 0) {
-                set(rowid, Math.min(changesBefore, MANY));
-            }
-            exact = true;
-        }
+        exact = true;
     }
 
     /** Saves changes(). Call this before internal statements that reset SQLite's own count to 0. */
@@ -142,19 +154,29 @@ final class SessionCounts {
     void succeeded(boolean counts) throws SQLException {
         exact = false;
         if (counts) {
-            changesBefore = 0;
             rowsAffected = database.changes();
+            changesBefore = pending ? rowsAffected : 0;
         }
-        rowid = writer.number("SELECT last_insert_rowid()");
+        hasDeferred |= pending;
+        if (!followsRows) {
+            rowid = writer.number("SELECT last_insert_rowid()");
+        } else if (isInsert) {
+            rowid = insertedRowid;
+        }
     }
 
     /**
      * Updates the values after a statement has failed.
      *
      * @param counted whether the statement has set changes(); one that never ran has not
+     * @param byConstraint whether a constraint failed. Only then can a statement have kept some of its rows
      */
-    void failed(boolean counted) throws SQLException {
-        changesBefore = counted ? database.changes() : changes();
+    void failed(boolean counted, boolean byConstraint) throws SQLException {
+        if (!counted) {
+            changesBefore = changes();
+        } else {
+            changesBefore = pending && !byConstraint ? 0 : database.changes();
+        }
         exact = false;
     }
 
@@ -171,6 +193,9 @@ final class SessionCounts {
     }
 
     private long changes() throws SQLException {
+        if (pending) {
+            return changesBefore;
+        }
         long own = database.changes();
         boolean isBefore = exact ? own == MANY && changesBefore > MANY : own == 0;
         return isBefore ? changesBefore : own;
@@ -180,6 +205,7 @@ final class SessionCounts {
     private void startFrom(long wantedRowid) throws SQLException {
         set(wantedRowid, 0);
         rowid = wantedRowid;
+        pending = false;
         exact = false;
     }
 

@@ -1,29 +1,26 @@
 package io.lightraft.sql.apply;
 
-import io.lightraft.common.Disks;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.CachedStatement;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Parameters;
-import io.lightraft.sql.connection.StatementCache;
+import io.lightraft.sql.connection.Prepared;
 import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.NodeFunctions;
-import io.lightraft.sql.function.OverridingFunction;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.guard.LargestRowid;
 import io.lightraft.sql.guard.LongTexts;
 import io.lightraft.sql.guard.OlderRowidCheck;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
-import io.lightraft.sql.text.VirtualTableRow;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -46,9 +43,6 @@ final class StatementRunner implements AutoCloseable {
     static final StatementResult.Failed LONG_TEXTS =
             new StatementResult.Failed(SqlErrors.TOO_HEAVY, "a text is too long for SQLite's own functions");
 
-    /** With less free space than this, SQLite's "full" error is taken to mean a full disk. */
-    private static final long MIN_FREE_DISK_BYTES = 64L << 20;
-
     private static final SqlHead READ = SqlHead.of("SELECT");
     private static final Statement EMPTY_NO_SEQUENCE = Statement.of("DELETE FROM temp._lightraft_rowid WHERE 0");
 
@@ -61,11 +55,14 @@ final class StatementRunner implements AutoCloseable {
     private final LongTexts texts;
     private final LongTexts patches;
     private final SchemaChanges schema;
-    private final PlainQueries queries;
+    private final StatementErrors errors;
     /** Null before version 4 of the rules, where {@link OlderRowidCheck} takes its place. */
     private final @Nullable LargestRowid largest;
 
     private final Rules rules;
+    /** Null if the schema may have changed. */
+    private @Nullable SchemaTraits traits;
+
     private long returnableBytes;
     /** Whether the current statement has started to execute. */
     private boolean ran;
@@ -74,6 +71,8 @@ final class StatementRunner implements AutoCloseable {
 
     private boolean isTransaction;
     private boolean usesCache;
+    /** Whether a statement since {@link #begin} came from the cache. */
+    private boolean hasReused;
     /** Whether a statement has changed the schema since {@link #begin}. */
     private boolean changedSchema;
 
@@ -82,8 +81,8 @@ final class StatementRunner implements AutoCloseable {
         limits = writer.limits();
         this.counts = counts;
         this.rules = rules;
-        schema = new SchemaChanges(writer);
-        queries = new PlainQueries(writer);
+        schema = new SchemaChanges(writer, rules);
+        errors = new StatementErrors(writer.file(), rules, budget);
         largest = rules.watchesLargestRowid() ? new LargestRowid(writer, rules) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
         ofNode = new NodeFunctions(writer.connection(), rules);
@@ -99,6 +98,7 @@ final class StatementRunner implements AutoCloseable {
     /** Gives a new command its limits, and says whether it may use cached statements; see {@link StepBudget}. */
     void begin(long steps, boolean cached) {
         usesCache = cached;
+        hasReused = false;
         returnableBytes = limits.maxReturnedBytes();
         budget.reset(steps);
         isTransaction = steps == StepBudget.UNLIMITED;
@@ -122,11 +122,34 @@ final class StatementRunner implements AutoCloseable {
         if (largest != null) {
             largest.forgetSchema();
         }
-        counts.forgetSchema();
+        traits = null;
         texts.forgetSchema();
         patches.forgetSchema();
-        queries.forgetSchema();
         writer.cache().clear();
+    }
+
+    private SchemaTraits traits() throws SQLException {
+        if (traits == null) {
+            traits = SchemaTraits.read(writer);
+        }
+        return traits;
+    }
+
+    /**
+     * Whether a statement is a plain write: it can't see the session's counts, no virtual table takes part, and the
+     * update hook tells which rowid it inserted last.
+     */
+    boolean isPlainWrite(CachedStatement text) throws SQLException {
+        if (changedSchema || !StatementFacts.of(text).isPlainWrite()) {
+            return false;
+        }
+        boolean triggersMayInsert = traits().hasTriggers() && text.head().inserts();
+        return traits().isPlain() && !triggersMayInsert;
+    }
+
+    /** Whether the command has exceeded its budget by a count that may be too high; see {@link StepBudget}. */
+    boolean needsRecount() {
+        return hasReused && budget.exceeded();
     }
 
     /** Runs a read-only statement. It may change neither the database nor the session's counts. */
@@ -142,18 +165,17 @@ final class StatementRunner implements AutoCloseable {
     }
 
     private StatementResult readOnly(RecordedStatement recorded) throws SQLException {
-        boolean guarded = !queries.isPlain(recorded.statement().sql());
+        CachedStatement text = writer.cache().get(recorded.statement().sql());
+        boolean guarded = !StatementFacts.of(text).isPlainQuery(writer.connection());
         if (guarded) {
             counts.ready();
+            writer.execute("PRAGMA query_only = 1");
         }
         long returnable = returnableBytes;
         returnableBytes = limits.maxReturnedBytes();
         ofNode.reading(true);
-        if (guarded) {
-            writer.execute("PRAGMA query_only = 1");
-        }
         try {
-            StatementResult result = execute(recorded.statement(), READ, recorded.moment(), 0);
+            StatementResult result = execute(recorded.statement(), text, READ, recorded.moment(), 0);
             return result instanceof StatementResult.Rows rows
                     ? new StatementResult.Rows(rows.columns(), rows.rows())
                     : result;
@@ -184,16 +206,19 @@ final class StatementRunner implements AutoCloseable {
     /**
      * Runs a statement.
      *
+     * @param text the cache's entry for the statement
+     * @param head that of the client's statement, of which this one may be a step
      * @param number the statement's position in its command, so that each gets different random values
      * @return the result. It is a failure with {@link SqlErrors#FULL} if SQLite reports "full" for any reason, and with
      *     {@link SqlErrors#CORRUPT} if SQLite can't read a definition that it wrote itself; it then accepts no write
      *     until ROLLBACK
      */
-    StatementResult execute(Statement statement, SqlHead head, Moment moment, int number) throws SQLException {
+    StatementResult execute(Statement statement, CachedStatement text, SqlHead head, Moment moment, int number)
+            throws SQLException {
         StatementResult result;
         String complaint;
         try {
-            result = checkAndRun(statement, head, moment, number);
+            result = checkAndRun(statement, text, head, moment, number);
         } finally {
             complaint = largest == null ? null : largest.after();
         }
@@ -204,8 +229,8 @@ final class StatementRunner implements AutoCloseable {
         return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
     }
 
-    private StatementResult checkAndRun(Statement statement, SqlHead head, Moment moment, int number)
-            throws SQLException {
+    private StatementResult checkAndRun(
+            Statement statement, CachedStatement text, SqlHead head, Moment moment, int number) throws SQLException {
         ran = false;
         budget.credit(() -> SqlLexer.countTokens(statement.sql()));
         if (isTransaction && rules.limitsReturnedBytesPerStatement()) {
@@ -216,26 +241,25 @@ final class StatementRunner implements AutoCloseable {
         try {
             if (head.verb().equals("PRAGMA")) {
                 String pragma = writer.settings().take(statement.sql());
-                return executeWithTextLimits(new Statement(pragma, statement.positional(), statement.named()), head);
+                return runInstead(new Statement(pragma, statement.positional(), statement.named()), head);
             }
             String refusal = writer.settings().refusal();
             if (refusal != null) {
                 return new StatementResult.Failed(SqlErrors.REFUSED, refusal);
             }
-            StatementResult complaint = rules.checksSchemaChanges()
-                    ? complaint(statement, head)
-                    : rules.refusesLikeInSchema() ? schema.complaintOfLike(statement.sql(), head) : null;
-            if (complaint == null && rules.ignoresMissingSequenceTable() && schema.emptiesMissingSequence(head)) {
-                return executeWithTextLimits(EMPTY_NO_SEQUENCE, head);
+            StatementResult complaint = complaint(statement, head);
+            if (complaint != null) {
+                return complaint;
             }
-            return complaint != null
-                    ? complaint
-                    : head.changesSchema() ? change(statement, head) : executeWithTextLimits(statement, head);
+            if (schema.emptiesMissingSequence(head)) {
+                return runInstead(EMPTY_NO_SEQUENCE, head);
+            }
+            return head.changesSchema() ? change(statement, text, head) : runWithTextLimits(statement, text, head);
         } catch (SQLException e) {
-            return failure(e, head);
+            return errors.asResult(e, head);
         } catch (DataAccessException e) {
             if (e.getCause() instanceof SQLException sql) {
-                return failure(sql, head); // wrapped by JdbcTemplate; may be a disk failure
+                return errors.asResult(sql, head); // wrapped by JdbcTemplate; may be a disk failure
             }
             throw e;
         } catch (RuntimeException e) {
@@ -258,17 +282,19 @@ final class StatementRunner implements AutoCloseable {
         return message == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, message);
     }
 
-    private StatementResult change(Statement statement, SqlHead head) throws SQLException {
+    private StatementResult runInstead(Statement substitute, SqlHead head) throws SQLException {
+        return runWithTextLimits(substitute, writer.cache().get(substitute.sql()), head);
+    }
+
+    private StatementResult change(Statement statement, CachedStatement text, SqlHead head) throws SQLException {
         changedSchema = true;
-        boolean byHand = head.isSchemaTable()
-                && writer.settings().isWritableSchema()
-                && VirtualTableRow.of(statement.sql()) != null;
+        boolean byHand = schema.isWrittenByHand(statement.sql(), head);
         if (byHand) {
             writer.execute("PRAGMA writable_schema = 1");
         }
         StatementResult result;
         try {
-            result = executeWithTextLimits(statement, head);
+            result = runWithTextLimits(statement, text, head);
         } finally {
             forgetSchema();
             if (byHand) {
@@ -282,13 +308,15 @@ final class StatementRunner implements AutoCloseable {
     }
 
     /** Runs a statement, switching to replacement functions if a text is too long for SQLite's own. */
-    private StatementResult executeWithTextLimits(Statement statement, SqlHead head) throws SQLException {
+    private StatementResult runWithTextLimits(Statement statement, CachedStatement text, SqlHead head)
+            throws SQLException {
+        StatementFacts facts = StatementFacts.of(text);
         boolean limited = false;
-        boolean hasPatches = !isTransaction && rules.limitAmplification() && patches.hasSlowCalls(statement.sql());
+        boolean hasPatches = !isTransaction && rules.limitAmplification() && facts.hasPatches(patches);
         if (hasPatches && !patches.isLimitSafe()) {
             return TOO_HEAVY;
         }
-        boolean hasSlowCalls = texts.hasSlowCalls(statement.sql());
+        boolean hasSlowCalls = facts.hasSlowCalls(texts);
         if (hasSlowCalls && (isTransaction || rules.protectFullTextBlocks() && !texts.isLimitSafe())) {
             texts.replaceFunctions(); // hitting the length limit would end the transaction, or damage an index
         } else if (hasSlowCalls) {
@@ -303,7 +331,8 @@ final class StatementRunner implements AutoCloseable {
         long rowid = counts.rowid();
         long affected = counts.rowsAffected();
         try {
-            return once(statement, head, usesCache && (isTransaction || !hasSlowCalls && !hasPatches));
+            boolean hasUsualLimits = isTransaction || !(hasSlowCalls || hasPatches);
+            return run(statement, text, head, hasUsualLimits && mayCache(text, head));
         } catch (SQLException e) {
             if (limited && LongTexts.isTooLong(e)) {
                 return LONG_TEXTS;
@@ -321,9 +350,9 @@ final class StatementRunner implements AutoCloseable {
         writer.markForReopen();
         if (head != READ) {
             counts.restore(rowid, affected);
-            counts.runSavepointStatement(CommandExecutor.ROLLBACK_TO);
+            counts.runSavepointStatement(EntrySavepoint.ROLLBACK_TO);
         }
-        return once(statement, head, false);
+        return run(statement, text, head, false);
     }
 
     private void unlimit() throws SQLException {
@@ -339,22 +368,39 @@ final class StatementRunner implements AutoCloseable {
         texts.replaceFunctions();
     }
 
-    private StatementResult once(Statement statement, SqlHead head, boolean mayCache) throws SQLException {
-        String sql = statement.sql();
-        ViewColumns.learnFor(sql, writer.connection());
-        boolean cacheable = mayCache
-                && (head.countsRows() || head == READ && queries.isPlain(sql))
-                && !changedSchema
-                && !writer.needsReopen()
-                && StatementCache.accepts(sql);
+    private boolean mayCache(CachedStatement text, SqlHead head) throws SQLException {
+        if (!usesCache || changedSchema || writer.needsReopen()) {
+            return false;
+        }
+        return head == READ ? StatementFacts.of(text).isPlainQuery(writer.connection()) : head.countsRows();
+    }
+
+    private StatementResult run(Statement statement, CachedStatement text, SqlHead head, boolean cached)
+            throws SQLException {
+        if (StatementFacts.of(text).mayListTables) {
+            ViewColumns.learn(writer.connection());
+        }
+        hasReused |= cached && text.isPrepared();
         long clockReads = functions.clockReads();
-        StatementCache.Reusable prepared = writer.cache().prepare(sql, cacheable);
-        boolean keep = cacheable && functions.clockReads() == clockReads; // otherwise its plan depends on the time
+        Prepared prepared = cached ? text.take() : text.prepare();
+        boolean keep = cached && functions.clockReads() == clockReads; // otherwise its plan depends on the time
         try {
             return Objects.requireNonNull(writer.jdbc()
-                    .execute((PreparedStatementCreator) connection -> prepared, running -> {
-                        StatementResult result = run(running, statement, head);
-                        prepared.setReused(keep);
+                    .execute((PreparedStatementCreator) connection -> prepared, same -> {
+                        Parameters.bind(prepared, statement);
+                        boolean triggersSeeChanges = head.countsRows() && rules.countsChangesInTriggers();
+                        if (triggersSeeChanges && counts.hasChanges() && traits().mayCallChanges()) {
+                            counts.readyForTriggers();
+                        }
+                        budget.count(true);
+                        ran = true;
+                        StatementResult result;
+                        try (Cursor cursor = new Cursor(prepared, writer.isWriting())) {
+                            result = result(statement, head, cursor);
+                        }
+                        if (keep) {
+                            prepared.keep();
+                        }
                         return result;
                     }));
         } catch (DataAccessException e) {
@@ -363,47 +409,6 @@ final class StatementRunner implements AutoCloseable {
             }
             throw e;
         }
-    }
-
-    private StatementResult run(PreparedStatement prepared, Statement statement, SqlHead head) throws SQLException {
-        Parameters.bind(prepared, statement);
-        if (head.countsRows() && rules.countsChangesInTriggers()) {
-            counts.readyForTriggers();
-        }
-        budget.count(true);
-        ran = true;
-        try (Cursor cursor = new Cursor(prepared)) {
-            return result(statement, head, cursor);
-        }
-    }
-
-    /**
-     * Converts an exception into a statement's result.
-     *
-     * @throws SQLException if it is a failure of this node instead
-     */
-    private StatementResult.Failed failure(SQLException e, SqlHead head) throws SQLException {
-        if (OverridingFunction.isFault(e)) {
-            throw e;
-        }
-        if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT) && budget.exceeded()) {
-            return TOO_HEAVY;
-        }
-        if (SqlErrors.isDeterministic(e)) {
-            StatementResult.Failed failed = SqlErrors.failed(e);
-            return failed.message().equals("string or blob too big") && rules.namesValueLimitInErrors()
-                    ? new StatementResult.Failed(failed.code(), failed.message() + " (valueBytes)")
-                    : failed;
-        }
-        if (head.changesSchema() && SqlErrors.isUnreadableSchema(e)) {
-            return new StatementResult.Failed(
-                    SqlErrors.CORRUPT,
-                    SqlErrors.message(e) + ". Nothing was changed; put names that are keywords in quotes");
-        }
-        if (SqlErrors.isPrimary(e, SqlErrors.FULL) && Disks.freeBytesBeside(writer.file()) >= MIN_FREE_DISK_BYTES) {
-            return new StatementResult.Failed(SqlErrors.FULL, SqlErrors.message(e));
-        }
-        throw e;
     }
 
     private StatementResult result(Statement statement, SqlHead head, Cursor cursor) throws SQLException {

@@ -6,6 +6,8 @@
  * one entry, and {@code CommandExecutor} runs its statements.
  *
  * <ul>
+ * <li><b>Caches and shortcuts never show in a result.</b> Nodes differ in what they have cached. So an attempt in which
+ *     a shortcut may have mattered is rolled back, and the entry runs again as on a connection that was just opened.
  * <li><b>Every written row is checked for the largest rowid.</b> Once a table has it, SQLite picks rowids at random,
  *     which no other node can repeat. Looking into the tables afterwards would be faster for bulk writes, but misses a
  *     row that the same statement removed again.

@@ -2,14 +2,15 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.function.OverridingFunction;
+import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.core.Codes;
 import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
 import org.sqlite.core.SafeStmtPtr;
@@ -17,20 +18,32 @@ import org.sqlite.core.SafeStmtPtr;
 /** A running query: its columns, and its rows one by one, each computed when asked for. */
 public final class Cursor implements AutoCloseable {
 
+    private final Prepared prepared;
     private final List<Column> columns;
-    private final @Nullable ResultSet rows;
+    private final Prepared.RowReader<@Nullable Object[]> rowReader = this::values;
+    private boolean hasRow;
+    private boolean isFirstRow = true;
     private long bytes;
 
     /** Runs a statement up to its first row, or to its end if it has no columns. */
-    public Cursor(PreparedStatement prepared) throws SQLException {
-        boolean hasColumns;
+    public Cursor(Prepared prepared) throws SQLException {
+        this(prepared, false);
+    }
+
+    /** @param sameSchema whether the schema is known to be that of the statement's earlier executions */
+    public Cursor(Prepared prepared, boolean sameSchema) throws SQLException {
+        this.prepared = prepared;
         try {
-            hasColumns = prepared.execute();
+            hasRow = prepared.start() && prepared.hasColumns();
         } catch (SQLException e) {
             throw OverridingFunction.restoreInterruption(e);
         }
-        columns = hasColumns ? columns(prepared) : List.of();
-        rows = hasColumns ? prepared.getResultSet() : null;
+        List<Column> known = sameSchema ? prepared.columns : null;
+        if (known == null) {
+            known = prepared.hasColumns() ? Collections.unmodifiableList(columns(prepared)) : List.of();
+            prepared.columns = known;
+        }
+        columns = known;
     }
 
     public List<Column> columns() {
@@ -41,18 +54,30 @@ public final class Cursor implements AutoCloseable {
     @Nullable
     public Object @Nullable [] next() throws SQLException {
         try {
-            if (rows == null || !rows.next()) {
-                return null;
-            }
+            hasRow = hasRow && (isFirstRow || prepared.advance());
         } catch (SQLException e) {
             throw OverridingFunction.restoreInterruption(e);
         }
+        isFirstRow = false;
+        return hasRow ? prepared.read(rowReader) : null;
+    }
+
+    private @Nullable Object[] values(DB database, long statement) throws SQLException {
         @Nullable Object[] values = new @Nullable Object[columns.size()];
         for (int i = 0; i < values.length; i++) {
-            Object value = rows.getObject(i + 1);
-            values[i] = value instanceof Integer number ? (Object) number.longValue() : value;
+            values[i] = switch (database.column_type(statement, i)) {
+                case Codes.SQLITE_INTEGER -> Long.valueOf(database.column_long(statement, i));
+                case Codes.SQLITE_FLOAT -> Double.valueOf(database.column_double(statement, i));
+                case Codes.SQLITE_TEXT -> text(database.column_blob(statement, i)); // faster than column_text()
+                case Codes.SQLITE_BLOB -> database.column_blob(statement, i);
+                default -> null;
+            };
         }
         return values;
+    }
+
+    private static String text(byte @Nullable [] utf8) {
+        return utf8 == null ? "" : new String(utf8, StandardCharsets.UTF_8);
     }
 
     /**
@@ -90,9 +115,7 @@ public final class Cursor implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
-        if (rows != null) {
-            rows.close();
-        }
+        prepared.stop();
     }
 
     /** The columns of a statement, with the tables that they are from. It need not have run. */

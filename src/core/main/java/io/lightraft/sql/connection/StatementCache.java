@@ -4,29 +4,28 @@ import java.sql.SQLException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.springframework.jdbc.support.JdbcUtils;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
-import org.sqlite.jdbc4.JDBC4PreparedStatement;
 
 /**
- * Keeps users' statements prepared, as a short statement takes longer to prepare than to run. A statement
- * is taken out while it runs, and put back only if it succeeded. Confined to the connection's user.
+ * The statements that a connection ran most recently, users' and Lightraft's own. They stay prepared, as a short
+ * statement takes longer to prepare than to run. Confined to the connection's user; closed with the connection.
  *
- * <p>A cached statement must have the plan that a fresh one would get, or nodes could store rows in different orders.
- * So the cache is cleared whenever the schema, its statistics or the settings change.
+ * <p>On a writer, a cached statement must have the plan that a fresh one would get, or nodes could store rows in
+ * different orders. So its statements are closed whenever the schema, its statistics or the settings change.
  */
 public final class StatementCache {
 
-    private static final int MAX_STATEMENTS = 100;
+    private static final int MAX_STATEMENTS = 128;
     /** Longer texts contain literal values, and are rarely sent twice. */
     private static final int MAX_CHARS = 4_000;
 
     /** The statements by their texts, least recently used first. */
-    private final Map<String, Reusable> statements = new LinkedHashMap<>();
+    private final Map<String, CachedStatement> statements = new LinkedHashMap<>(MAX_STATEMENTS, 0.75f, true);
 
     private final SQLiteConnection connection;
 
-    StatementCache(SQLiteConnection connection) {
+    public StatementCache(SQLiteConnection connection) {
         this.connection = connection;
     }
 
@@ -34,50 +33,56 @@ public final class StatementCache {
         return sql.length() <= MAX_CHARS;
     }
 
-    /** A statement that can go back into the cache when it is closed. */
-    public final class Reusable extends JDBC4PreparedStatement {
+    /** Returns the entry for a user's statement. That of a long text is not stored. */
+    public CachedStatement get(String sql) {
+        return accepts(sql) ? stored(sql) : new CachedStatement(connection, sql, false);
+    }
 
-        private boolean reused;
-
-        private Reusable(String text) throws SQLException {
-            super(connection, text);
-        }
-
-        /** Sets whether the next {@link #close} puts the statement into the cache. */
-        public void setReused(boolean reused) {
-            this.reused = reused;
-        }
-
-        @Override
-        public void close() throws SQLException {
-            if (reused) {
-                reused = false;
-                put(sql, this);
-            } else {
-                super.close();
+    private CachedStatement stored(String sql) {
+        CachedStatement statement = statements.get(sql);
+        if (statement == null) {
+            statement = new CachedStatement(connection, sql, true);
+            statements.put(sql, statement);
+            if (statements.size() > MAX_STATEMENTS) {
+                Iterator<CachedStatement> all = statements.values().iterator();
+                all.next().evict();
+                all.remove();
             }
         }
+        return statement;
     }
 
-    /** Prepares a statement, or takes it out of the cache if that is allowed. */
-    public Reusable prepare(String sql, boolean mayBeCached) throws SQLException {
-        Reusable cached = mayBeCached ? statements.remove(sql) : null;
-        return cached != null ? cached : new Reusable(sql);
+    /** Runs one of Lightraft's own statements, and ignores its rows. */
+    public void execute(String sql, @Nullable Object... parameters) throws SQLException {
+        firstRow(sql, (database, statement) -> null, parameters);
     }
 
-    private void put(String sql, Reusable statement) throws SQLException {
-        statement.clearParameters();
-        statements.put(sql, statement);
-        if (statements.size() > MAX_STATEMENTS) {
-            Iterator<Reusable> all = statements.values().iterator();
-            Reusable eldest = all.next();
-            all.remove();
-            eldest.close();
+    /** Returns the first value of one of Lightraft's own queries; 0 if it has no row. */
+    public long number(String sql, @Nullable Object... parameters) throws SQLException {
+        Long number = firstRow(sql, (database, statement) -> database.column_long(statement, 0), parameters);
+        return number == null ? 0 : number;
+    }
+
+    /** Runs one of Lightraft's own statements. Returns its first row as the reader converts it, or null without a row. */
+    public <T> @Nullable T firstRow(String sql, Prepared.RowReader<@Nullable T> reader, @Nullable Object... parameters)
+            throws SQLException {
+        try (Prepared prepared = stored(sql).take()) {
+            for (int i = 0; i < parameters.length; i++) {
+                prepared.setObject(i + 1, parameters[i]);
+            }
+            T row = prepared.start() ? prepared.<@Nullable T>read(reader) : null;
+            prepared.keep();
+            return row;
         }
+    }
+
+    /** Closes the prepared statements, but keeps what is known about their texts. */
+    void closePrepared() {
+        statements.values().forEach(CachedStatement::closePrepared);
     }
 
     public void clear() {
-        statements.values().forEach(JdbcUtils::closeStatement);
+        statements.values().forEach(CachedStatement::evict);
         statements.clear();
     }
 }

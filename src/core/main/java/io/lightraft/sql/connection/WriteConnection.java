@@ -2,7 +2,6 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.SqlErrors;
 import java.nio.file.Path;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +21,13 @@ public final class WriteConnection implements AutoCloseable {
     private final SQLiteConnection connection;
     private final JdbcTemplate jdbc;
     private final ConnectionSettings settings;
-    private final PreparedStatements prepared;
     private final StatementCache cache;
     private final List<SQLiteUpdateListener> updateListeners = new ArrayList<>();
+    /** The driver copies its set of listeners for each row, so it gets only this one. */
+    private final SQLiteUpdateListener allListeners = this::tellListeners;
+
     private ClusterLimits limits;
+    private boolean writing;
     private boolean worn;
     private long rollbacks;
 
@@ -34,8 +36,7 @@ public final class WriteConnection implements AutoCloseable {
         connection = SqliteConnections.openWriter(file, limits);
         jdbc = SqliteConnections.jdbc(connection);
         cache = new StatementCache(connection);
-        settings = new ConnectionSettings(connection, cache::clear);
-        prepared = new PreparedStatements(connection);
+        settings = new ConnectionSettings(connection, cache::closePrepared);
         this.limits = limits;
     }
 
@@ -86,12 +87,22 @@ public final class WriteConnection implements AutoCloseable {
 
     public void addUpdateListener(SQLiteUpdateListener listener) {
         updateListeners.add(listener);
-        connection.addUpdateListener(listener);
+        connection.addUpdateListener(allListeners);
+    }
+
+    private void tellListeners(SQLiteUpdateListener.Type type, String schema, String table, long rowid) {
+        for (SQLiteUpdateListener listener : updateListeners) {
+            listener.onUpdate(type, schema, table, rowid);
+        }
     }
 
     /** Pauses or resumes the listeners that were added here. Without any, SQLite doesn't call Java for each row. */
     public void pauseUpdateListeners(boolean paused) {
-        updateListeners.forEach(paused ? connection::removeUpdateListener : connection::addUpdateListener);
+        if (paused) {
+            connection.removeUpdateListener(allListeners);
+        } else {
+            connection.addUpdateListener(allListeners);
+        }
     }
 
     public JdbcTemplate jdbc() {
@@ -100,15 +111,23 @@ public final class WriteConnection implements AutoCloseable {
 
     public void begin() throws SQLException {
         execute("BEGIN IMMEDIATE");
+        writing = true;
+    }
+
+    /** Whether {@link #begin} has taken the write lock, so that no other connection can change the schema. */
+    public boolean isWriting() {
+        return writing;
     }
 
     public void commit() throws SQLException {
+        writing = false;
         execute("COMMIT");
     }
 
     /** Rolls back the open transaction, if there is one. */
     public void rollback() throws SQLException {
         rollbacks++;
+        writing = false;
         try {
             execute("ROLLBACK");
         } catch (SQLException e) {
@@ -125,17 +144,12 @@ public final class WriteConnection implements AutoCloseable {
 
     /** Runs one of Lightraft's own statements. */
     public void execute(String sql, @Nullable Object... parameters) throws SQLException {
-        prepared.run(sql, parameters);
+        cache.execute(sql, parameters);
     }
 
     /** The first value of one of Lightraft's own queries; 0 if it has no row. */
     public long number(String sql, @Nullable Object... parameters) throws SQLException {
-        try (ResultSet rows = prepared.get(sql, parameters).executeQuery()) {
-            return rows.next() ? rows.getLong(1) : 0;
-        } catch (SQLException e) {
-            prepared.forget(sql);
-            throw e;
-        }
+        return cache.number(sql, parameters);
     }
 
     /** Closes without a checkpoint; the last connection to close the file makes one. */

@@ -55,7 +55,7 @@ final class ChangeLog {
 
     ChangeLog(WriteConnection writer) {
         this.writer = writer;
-        statements = new RawStatements(writer.connection());
+        statements = new RawStatements(writer.cache());
     }
 
     /** Call this before anything else, in each entry. */

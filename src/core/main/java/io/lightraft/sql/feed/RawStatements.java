@@ -1,7 +1,6 @@
 package io.lightraft.sql.feed;
 
-import io.lightraft.sql.connection.PreparedStatements;
-import java.sql.Connection;
+import io.lightraft.sql.connection.StatementCache;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -12,37 +11,21 @@ import org.sqlite.core.Codes;
 import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
 
-/**
- * Runs the statements that each change needs, and keeps them prepared. It bypasses JDBC's result sets, which fetch the
- * column names for each execution, and can't return a text as it is stored.
- */
+/** Runs the statements that each change needs. Unlike JDBC's result sets, it returns a text as it is stored. */
 final class RawStatements {
 
     static final byte[] NO_BYTES = {};
 
-    private final PreparedStatements prepared;
+    private final StatementCache statements;
 
-    RawStatements(Connection connection) {
-        prepared = new PreparedStatements(connection);
+    RawStatements(StatementCache statements) {
+        this.statements = statements;
     }
 
     /** Runs a statement, and returns its first row, or null if it has none. */
     @Nullable
     List<@Nullable Object> run(String sql, @Nullable Object... parameters) throws SQLException {
-        CoreStatement statement = (CoreStatement) prepared.get(sql);
-        try {
-            if (!statement.getDatabase().execute(statement, parameters)) {
-                return null;
-            }
-            try {
-                return statement.pointer.<List<@Nullable Object>, SQLException>safeRun(RawStatements::row);
-            } finally {
-                statement.pointer.<SQLException>safeRunInt(DB::reset);
-            }
-        } catch (SQLException e) {
-            prepared.forget(sql);
-            throw e;
-        }
+        return statements.firstRow(sql, RawStatements::row, parameters);
     }
 
     /** Returns the current row of a running query, with the values that {@link RowCodec} takes. */

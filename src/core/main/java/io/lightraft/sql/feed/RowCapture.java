@@ -45,7 +45,7 @@ final class RowCapture extends Function {
         this.schema = schema;
         this.budget = budget;
         this.records = records;
-        statements = new RawStatements(writer.connection());
+        statements = new RawStatements(writer.cache());
         create(writer.connection(), CaptureTriggers.FUNCTION, this, -1, FLAGS);
     }
 

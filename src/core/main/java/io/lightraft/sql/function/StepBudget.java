@@ -9,14 +9,12 @@ import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Limits the work of an entry by counting SQLite's instructions, which are the same on every node, unlike seconds. Each
- * statement is freshly prepared and counted from its first step, so neither rereading the schema nor an earlier
- * execution shifts the count.
+ * Limits the work of an entry by counting SQLite's instructions, which are the same on every node, unlike seconds. The
+ * count that decides is that of freshly prepared statements, each counted from its first step.
  *
- * <p>Virtual tables keep statements prepared, and so does an entry of a single statement while tables are watched. The
- * earlier work of each can add one {@link #STRIDE} to the count, but never subtracts one. So an entry that stays within
- * the budget does so on every node. An entry that exceeds it is counted again from a fresh start ({@code
- * EntryRunner.DecodedEntry.recounted}).
+ * <p>A statement that has stayed prepared, in the cache or in a virtual table, carries steps over from its earlier
+ * executions. They can add to the count, but never subtract from it. So an entry that stays within the budget does so on
+ * every node. An entry that exceeds it is counted again from a fresh start ({@code DecodedEntry.isFresh}).
  */
 public final class StepBudget extends ProgressHandler {
 

@@ -48,6 +48,9 @@ final class ExhaustedTables {
         if (probes == null) {
             probes = search();
         }
+        if (probes.isEmpty()) {
+            return Set.of();
+        }
         Set<String> tables = new HashSet<>();
         for (Map.Entry<String, String> probe : probes.entrySet()) {
             if (finds(writer, probe.getValue())) {

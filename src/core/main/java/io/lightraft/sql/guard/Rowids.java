@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.sqlite.SQLiteConnection;
 
 /** Finds a name for a table's rowid. Any table may have a column called rowid, which then hides the real one. */
 public final class Rowids {
@@ -72,6 +73,16 @@ public final class Rowids {
             }
             return free.isEmpty() ? key : free.get(0);
         }
+    }
+
+    /**
+     * Whether a statement takes a number from an AUTOINCREMENT key. SQLite reports "full" both for a full disk, which
+     * is a failure of the node, and for an exhausted key, which is an ordinary result.
+     */
+    public static boolean takesFromSequence(SQLiteConnection connection, String sql) throws SQLException {
+        // NewRowid has the register of the highest number so far in P3 when the key is AUTOINCREMENT.
+        return SqliteConnections.program(connection, sql).stream()
+                .anyMatch(step -> step.opcode().equals("NewRowid") && step.p3() != 0);
     }
 
     /** Whether a table's definition has the keyword AUTOINCREMENT, and not just a name or comment with that word. */

@@ -105,7 +105,11 @@ final class TransactionConnection {
     void begin(SessionValues session, boolean writes) throws SQLException {
         useCache(writes ? PageCache.LARGE : PageCache.SMALL);
         writer.settings().use(settings(session));
-        writer.execute(writes ? "BEGIN IMMEDIATE" : "BEGIN");
+        if (writes) {
+            writer.begin();
+        } else {
+            writer.execute("BEGIN");
+        }
         beganAsWriter = writes;
         writesSinceNanos = writes ? System.nanoTime() : 0;
     }
@@ -207,6 +211,11 @@ final class TransactionConnection {
     void repeat(RecordedStatement recorded, StatementResult.@Nullable Failed known)
             throws SQLException, CommandExecutor.TransactionLost {
         executor.repeat(recorded, known);
+    }
+
+    /** Runs a write again that has succeeded before. After a failure, the caller must roll back. */
+    StatementResult redo(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
+        return executor.redo(recorded);
     }
 
     /** Runs a read, which sees the transaction's snapshot and its own writes. */

@@ -312,7 +312,12 @@ final class Transcript {
 
     private @Nullable Conflict replay(TransactionConnection connection, Step step) throws SQLException {
         try {
-            StatementResult result = step.isRead() ? connection.read(step.recorded) : connection.write(step.recorded);
+            StatementResult result;
+            if (step.isRead()) {
+                result = connection.read(step.recorded);
+            } else {
+                result = step.rowid != null ? connection.redo(step.recorded) : connection.write(step.recorded);
+            }
             return step.expected.matches(result) ? null : Conflict.ofAnswer(step.text.sql());
         } catch (TransactionLost lost) {
             return Conflict.ofAnswer(step.text.sql());

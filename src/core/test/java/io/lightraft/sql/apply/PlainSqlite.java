@@ -10,6 +10,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ConnectionSettings;
 import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Parameters;
+import io.lightraft.sql.connection.Prepared;
 import io.lightraft.sql.text.SqlHead;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
 
 /** Runs commands on a plain SQLite connection, and begins and ends transactions explicitly. */
 public final class PlainSqlite implements AutoCloseable {
@@ -106,7 +108,7 @@ public final class PlainSqlite implements AutoCloseable {
 
     /** Runs a statement and returns its result. Only SQLite's own errors count as failures here. */
     public StatementResult result(Statement statement) {
-        try (PreparedStatement prepared = connection.prepareStatement(statement.sql())) {
+        try (Prepared prepared = Prepared.once(connection.unwrap(SQLiteConnection.class), statement.sql())) {
             Parameters.bind(prepared, statement);
             try (Cursor cursor = new Cursor(prepared)) {
                 List<List<@Nullable Object>> rows = new ArrayList<>();
@@ -116,7 +118,10 @@ public final class PlainSqlite implements AutoCloseable {
                 boolean alters = statement.sql().startsWith("ALTER"); // ALTER shows the column of an internal query
                 return alters || cursor.columns().isEmpty()
                         ? new StatementResult.Changed(
-                                SqlHead.of(statement.sql()).countsRows() ? prepared.getUpdateCount() : 0, 0)
+                                SqlHead.of(statement.sql()).countsRows()
+                                        ? prepared.getDatabase().changes()
+                                        : 0,
+                                0)
                         : new StatementResult.Rows(cursor.columns(), rows, 0, 0);
             }
         } catch (SQLException e) {

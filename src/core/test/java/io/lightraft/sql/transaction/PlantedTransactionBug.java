@@ -119,7 +119,7 @@ enum PlantedTransactionBug {
             "trigger -> false",
             "transaction.LoneTransactionTests#everyFormOfInsertAnswersAsInSqlite"),
     A_READ_OF_A_VIRTUAL_TABLE_MAY_WRITE(
-            "apply/PlainQueries.java", "\"VOpen\"", "\"\"", "transaction.ResumeTests#aReadCannotWrite"),
+            "apply/StatementFacts.java", "\"VOpen\"", "\"\"", "transaction.ResumeTests#aReadCannotWrite"),
     A_PLAN_THAT_DEPENDS_ON_THE_CLOCK_IS_KEPT(
             "apply/StatementRunner.java",
             "functions.clockReads() == clockReads",

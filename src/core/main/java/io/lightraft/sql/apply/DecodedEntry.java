@@ -1,0 +1,105 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.StatementCache;
+import io.lightraft.sql.text.SqlHead;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** An entry, its decoded command, and what earlier attempts to apply it have found. */
+final class DecodedEntry {
+
+    private final CommittedEntry entry;
+    private final @Nullable Command command;
+    private final Command.@Nullable Assembled parts;
+    private final List<SqlHead> heads = new ArrayList<>();
+    private final Map<Integer, StatementResult.Failed> lost = new HashMap<>();
+    private final List<StatementResult> refused = new ArrayList<>();
+    private boolean affectsLaterEntries;
+    private boolean fresh;
+    private boolean givenUp;
+
+    DecodedEntry(
+            CommittedEntry entry, @Nullable Command command, Command.@Nullable Assembled parts, StatementCache cache) {
+        this.entry = entry;
+        this.command = command;
+        this.parts = parts;
+        boolean isShort = command instanceof Command.Transaction some && some.statements() instanceof List;
+        if (command != null && (command instanceof Command.Write || isShort)) {
+            command.forEachStatement(statement -> add(cache.get(statement.sql()).head()));
+        }
+    }
+
+    private void add(SqlHead head) {
+        heads.add(head);
+        affectsLaterEntries |=
+                head.changesSchema() || head.isConfiguration() || CommandExecutor.OF_SAVEPOINTS.contains(head.verb());
+    }
+
+    CommittedEntry entry() {
+        return entry;
+    }
+
+    /** Returns null if there is nothing to run. */
+    @Nullable
+    Command command() {
+        return command;
+    }
+
+    /** Returns the parts that the command was assembled from; null if it came in one piece. */
+    Command.@Nullable Assembled parts() {
+        return parts;
+    }
+
+    /** Returns the head of each statement, if the command is a {@link Command.Write} or a short transaction. */
+    List<SqlHead> heads() {
+        return heads;
+    }
+
+    /** Whether one of {@link #heads} may change the connection, and not only rows. */
+    boolean affectsLaterEntries() {
+        return affectsLaterEntries;
+    }
+
+    /** Returns the statements known to roll back the transaction, as in {@link CommandExecutor#execute}. */
+    Map<Integer, StatementResult.Failed> lost() {
+        return lost;
+    }
+
+    /** Returns the results, once COMMIT has refused the whole entry; until then, an empty list. */
+    List<StatementResult> refused() {
+        return refused;
+    }
+
+    /**
+     * Whether the next attempt may take shortcuts. They can cost one more attempt on some nodes, so a rollback must
+     * leave no trace of the entry in the connection.
+     */
+    boolean isQuick() {
+        return !fresh && lost.isEmpty() && !heads.isEmpty() && !affectsLaterEntries;
+    }
+
+    /** Whether it must run as on a connection that was just opened. */
+    boolean isFresh() {
+        return fresh;
+    }
+
+    void makeFresh() {
+        fresh = true;
+    }
+
+    /** Whether no node can apply the entry, so that it is refused without being run. */
+    boolean givenUp() {
+        return givenUp;
+    }
+
+    void giveUp() {
+        givenUp = true;
+        refused.add(RefusedStatements.failure(entry.index()));
+    }
+}

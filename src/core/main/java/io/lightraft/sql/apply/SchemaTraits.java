@@ -1,0 +1,68 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * What in a schema makes a write do more than its text shows.
+ *
+ * @param isPlain whether there is no virtual table, and every definition {@linkplain #isPlain(String) is plain}
+ * @param mayCallChanges whether any definition may call changes()
+ */
+record SchemaTraits(boolean isPlain, boolean hasTriggers, boolean mayCallChanges) {
+
+    private static final String DEFINITIONS = """
+            SELECT type = 'trigger', type = 'table' AND rootpage = 0, sql
+            FROM (SELECT * FROM main.sqlite_schema UNION ALL SELECT * FROM temp.sqlite_schema)
+            WHERE name NOT GLOB '_lightraft_*' AND sql IS NOT NULL
+              AND name NOT IN ('sqlite_sequence', 'sqlite_stat1', 'sqlite_stat4')""";
+
+    /** These read the session's counts, or can make a statement start again with a long pattern. */
+    private static final List<String> FUNCTIONS = List.of("changes", "last_insert_rowid", "like", "glob");
+
+    /** SQLite's own tables and pragmas. They may run SQL, or hide rows from the update hook. */
+    private static final List<String> PREFIXES = List.of("sqlite_", "pragma_");
+
+    private record Definition(boolean isTrigger, boolean isVirtual, String sql) {}
+
+    static SchemaTraits read(WriteConnection writer) throws SQLException {
+        List<Definition> all = Queries.list(
+                writer.connection(),
+                DEFINITIONS,
+                row -> new Definition(row.getBoolean(1), row.getBoolean(2), row.getString(3)));
+        return new SchemaTraits(
+                all.stream().allMatch(definition -> !definition.isVirtual && isPlain(definition.sql)),
+                all.stream().anyMatch(Definition::isTrigger),
+                all.stream().anyMatch(definition -> AsciiCase.contains(definition.sql, "changes")));
+    }
+
+    /** Whether a text names none of {@link #FUNCTIONS}, and nothing that begins with one of {@link #PREFIXES}. */
+    static boolean isPlain(String sql) {
+        SqlLexer lexer = new SqlLexer(sql);
+        for (Token token = lexer.next(); token != null; token = lexer.next()) {
+            if ((token.isName() || token.kind() == Token.Kind.STRING) && isSpecial(token.text())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isSpecial(String name) {
+        for (String function : FUNCTIONS) {
+            if (name.equalsIgnoreCase(function)) {
+                return true;
+            }
+        }
+        for (String prefix : PREFIXES) {
+            if (name.regionMatches(true, 0, prefix, 0, prefix.length())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,93 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.CachedStatement;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.connection.StatementCache;
+import io.lightraft.sql.connection.ViewColumns;
+import io.lightraft.sql.guard.LongTexts;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * What the guards of a writer have found out about a statement, each fact when it was first needed. It is attached to
+ * the statement's entry in the {@link StatementCache}, which is cleared when the schema changes.
+ */
+final class StatementFacts {
+
+    final boolean mayListTables;
+
+    /** Whether the statement has failed on this connection, and so may well fail again. */
+    boolean hasFailed;
+
+    private final CachedStatement statement;
+    private @Nullable Boolean plainWrite;
+    private @Nullable Boolean plainQuery;
+    private @Nullable Boolean slowCalls;
+    private @Nullable Boolean patches;
+
+    private StatementFacts(CachedStatement statement) {
+        this.statement = statement;
+        mayListTables = ViewColumns.mayListTables(statement.sql());
+    }
+
+    static StatementFacts of(CachedStatement statement) {
+        if (statement.attachment() instanceof StatementFacts known) {
+            return known;
+        }
+        StatementFacts facts = new StatementFacts(statement);
+        statement.attach(facts);
+        return facts;
+    }
+
+    /** Whether it is a short INSERT, UPDATE or DELETE whose text {@linkplain SchemaTraits#isPlain(String) is plain}. */
+    boolean isPlainWrite() {
+        if (plainWrite == null) {
+            plainWrite = statement.head().countsRows()
+                    && StatementCache.accepts(statement.sql())
+                    && SchemaTraits.isPlain(statement.sql());
+        }
+        return plainWrite;
+    }
+
+    /**
+     * Whether it is a query that can't write, and doesn't ask for the session's counts. It then needs no {@code PRAGMA
+     * query_only}, which expires all prepared statements. A SELECT can write only through a virtual table, as {@code
+     * optimize()} of a full-text index does.
+     */
+    boolean isPlainQuery(SQLiteConnection connection) throws SQLException {
+        if (plainQuery != null) {
+            return plainQuery;
+        }
+        if (!StatementCache.accepts(statement.sql()) || !statement.head().verb().equals("SELECT")) {
+            return false;
+        }
+        try {
+            plainQuery = SqliteConnections.program(connection, statement.sql()).stream()
+                    .noneMatch(step -> step.opcode().equals("VOpen")
+                            || step.p4().startsWith("last_insert_rowid(")
+                            || step.p4().startsWith("changes("));
+            return plainQuery;
+        } catch (SQLException e) {
+            if (SqlErrors.isDeterministic(e)) {
+                return false; // running the query reports the error
+            }
+            throw e;
+        }
+    }
+
+    boolean hasSlowCalls(LongTexts guard) throws SQLException {
+        if (slowCalls == null) {
+            slowCalls = guard.hasSlowCalls(statement.sql());
+        }
+        return slowCalls;
+    }
+
+    boolean hasPatches(LongTexts guard) throws SQLException {
+        if (patches == null) {
+            patches = guard.hasSlowCalls(statement.sql());
+        }
+        return patches;
+    }
+}
