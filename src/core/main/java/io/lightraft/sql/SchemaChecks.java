@@ -1,7 +1,8 @@
 package io.lightraft.sql;
 
-import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.analysis.AnalyzedSchema;
+import io.lightraft.sql.analysis.StatementAnalyzer;
+import io.lightraft.sql.analysis.StatementSizes;
 import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.FeedPragma;
@@ -10,204 +11,128 @@ import io.lightraft.sql.text.QuerySize.Relation;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText;
-import io.lightraft.sql.text.SqlText.Kind;
-import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.TextCache;
 import java.io.IOException;
-import java.sql.SQLException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks a statement against the current schema before it goes to the log. SQLite needs gigabytes to prepare some
  * statements and can't be interrupted meanwhile, and every node would have to do it. Also, a write must not read a view
- * whose rows differ from node to node, nor change a virtual table's shadow tables. Thread-safe.
+ * whose rows differ from node to node, nor change a virtual table's shadow tables. A text is judged once per schema.
+ * Thread-safe.
  */
 final class SchemaChecks {
 
-    private static final Logger log = LoggerFactory.getLogger(SchemaChecks.class);
-
-    /** The query size from which a write is heavy. SQLite needs a few hundred milliseconds to prepare it. */
-    private static final double MIN_HEAVY_SIZE = 1 << 18;
-
-    private static final String DEFINITIONS = "SELECT type, name, sql, tbl_name FROM main.sqlite_schema"
-            + " WHERE type IN ('view', 'trigger') OR type = 'table' AND instr(lower(sql), ' as ') > 0";
-
     /**
-     * What the checks need to know of one version of the schema.
-     *
-     * @param triggers the size that triggers add to a write, by lower-case table name
-     * @param nodeDependentViews why writes can't use a view that came with a loaded file, by lower-case view name
-     * @param ordinary the tables found not to be shadow tables so far
+     * @param refusal why the statement can't be run; null if it can
+     * @param mayWriteShadow whether its table is named like a shadow table, or it defines something
      */
-    private record Schema(
-            int version,
-            RelationSizes sizes,
-            Map<String, Double> triggers,
-            Map<String, String> nodeDependentViews,
-            Set<String> ordinary) {
+    private record Verdict(@Nullable String refusal, boolean heavy, boolean mayWriteShadow) {}
 
-        Schema(int version, RelationSizes sizes, Map<String, Double> triggers, Map<String, String> views) {
-            this(version, sizes, triggers, views, ConcurrentHashMap.newKeySet());
+    /** What the checks have found out about one schema. */
+    private static final class Known {
+        final AnalyzedSchema schema;
+        final NodeDependentViews views;
+        final TextCache<Verdict> verdicts = new TextCache<>();
+
+        /** The tables found not to be shadow tables so far. */
+        final Set<String> ordinary = ConcurrentHashMap.newKeySet();
+
+        Known(AnalyzedSchema schema) {
+            this.schema = schema;
+            views = new NodeDependentViews(schema.catalog());
         }
     }
 
-    private static final Set<String> MAKE_WRITES = Set.of("TABLE", "TRIGGER");
-
     private final ReaderPool readers;
-    private volatile Schema schema = new Schema(-1, new RelationSizes(null, Map.of()), Map.of(), Map.of());
+    private final StatementAnalyzer analyzer;
+    private volatile @Nullable Known latest;
 
     SchemaChecks(ReaderPool readers) {
         this.readers = readers;
+        analyzer = readers.analyzer();
     }
 
     /** Checks a statement against this node's schema. Returns it unchanged, or a refused copy with the reason. */
     ParsedStatement checked(RequestContext call, ParsedStatement statement) throws IOException {
-        String complaint = complaint(call.session(), statement);
-        SqlHead head = statement.text().head();
-        if (call.session().isInTransaction() && FeedPragma.changesWatches(head)) {
+        Known known = known();
+        Verdict verdict = verdict(known, call.session(), statement.text());
+        boolean inTransaction = call.session().isInTransaction();
+        if (inTransaction && FeedPragma.changesWatches(statement.text().head())) {
             return statement.refused(FeedPragma.IN_TRANSACTION);
         }
-        Set<String> ordinary = schema.ordinary;
+        String refusal = verdict.refusal();
         // Within a transaction, the leader checks for writes to shadow tables.
-        if (complaint == null && !call.session().isInTransaction() && ShadowTables.needsCheck(head, ordinary)) {
-            complaint = readers.read(
-                            call,
-                            reader -> Optional.ofNullable(ShadowTables.complaint(
-                                    reader.connection, statement.statement().sql(), head, ordinary)))
-                    .orElse(null);
+        if (refusal == null && verdict.mayWriteShadow() && !inTransaction) {
+            refusal = shadowRefusal(call, statement, known.ordinary);
         }
-        return complaint == null ? statement : statement.refused(complaint);
-    }
-
-    /**
-     * Returns why a statement can't be run, or null if it can. The session remembers the views and tables that the
-     * statement creates, for later statements of its transaction.
-     */
-    private @Nullable String complaint(Session session, ParsedStatement statement) throws IOException {
-        return size(session, statement) < QuerySize.MAX_SIZE ? refusalOfView(statement) : QuerySize.TOO_LARGE;
-    }
-
-    /** Returns why a write is refused if it reads a view that differs from node to node; otherwise null. */
-    private @Nullable String refusalOfView(ParsedStatement statement) {
-        Map<String, String> views = schema.nodeDependentViews;
-        SqlHead head = statement.text().head();
-        if (views.isEmpty()
-                || !head.countsRows() && !(head.verb().equals("CREATE") && MAKE_WRITES.contains(head.word()))) {
-            return null;
-        }
-        List<String> read = new ArrayList<>();
-        QuerySize.of(statement.text().sql(), noting(views, read));
-        return read.isEmpty() ? null : views.get(read.get(0));
-    }
-
-    /** Returns a schema lookup that adds a name to {@code read} whenever it is one of the views. */
-    private static Function<String, @Nullable Relation> noting(Map<String, String> views, List<String> read) {
-        return name -> {
-            if (views.containsKey(name)) {
-                read.add(name);
-            }
-            return null;
-        };
+        return refusal == null ? statement : statement.refused(refusal);
     }
 
     /** Whether a write is so large that it should be tried on one node before all nodes have to run it. */
     boolean isHeavy(Session session, ParsedStatement statement) throws IOException {
-        return size(session, statement) >= MIN_HEAVY_SIZE;
+        return verdict(known(), session, statement.text()).heavy();
     }
 
-    private double size(Session session, ParsedStatement statement) throws IOException {
-        String sql = statement.text().sql();
-        Schema known = schema();
-        RelationSizes sizes = session.createdRelations == null ? known.sizes : session.createdRelations;
-        SqlHead head = statement.text().head();
-        String made = head.verb().equals("CREATE") ? head.word() : "";
-        String table = head.table();
-        double columns = 0;
-        if (table != null && (made.equals("VIEW") || made.equals("TABLE"))) {
-            RelationSizes all = session.createdRelations == null
-                    ? new RelationSizes(known.sizes, Map.of())
-                    : session.createdRelations;
-            all.add(table, sql);
-            session.createdRelations = all;
-            Relation relation = made.equals("TABLE") ? all.apply(table.toLowerCase(Locale.ROOT)) : null;
-            columns = relation == null ? 0 : relation.largest(); // copying or comparing the data reads all columns
-        }
-        if (made.equals("VIEW") || made.equals("TRIGGER")) {
-            return 0; // SQLite only parses the definition
-        }
-        boolean small =
-                sizes.largest() < QuerySize.MAX_SMALL_SIZE && statement.text().sizeBound() < MIN_HEAVY_SIZE;
-        double triggers = table == null || known.triggers.isEmpty()
-                ? 0
-                : known.triggers.getOrDefault(table.toLowerCase(Locale.ROOT), 0.0);
-        return columns + triggers + (small ? 0 : QuerySize.of(sql, sizes));
-    }
-
-    /** Returns the current schema, or the last known one if no reader is free: a write doesn't wait for a reader. */
-    private Schema schema() throws IOException {
-        int version = readers.generation();
-        Schema known = schema;
-        if (known.version != version) {
-            try {
-                RequestContext soon = RequestContext.ofNode(Duration.ofMillis(20), Duration.ofSeconds(10));
-                known = readers.read(soon, reader -> read(reader, version));
-                schema = known;
-            } catch (ReplicaException e) {
-                log.debug("The schema can't be read now: {}", e.getMessage());
-            }
+    private Known known() {
+        AnalyzedSchema schema = analyzer.schema();
+        Known known = latest;
+        if (known == null || known.schema != schema) {
+            known = new Known(schema);
+            latest = known;
         }
         return known;
     }
 
-    private static Schema read(ReadConnection reader, int version) throws SQLException {
-        Map<String, String> definitions = new HashMap<>();
-        Map<String, String> triggers = new HashMap<>();
-        Queries.forEach(reader.connection, DEFINITIONS, row -> {
-            if (row.getString(1).equals("trigger")) {
-                triggers.merge(
-                        row.getString(4).toLowerCase(Locale.ROOT), row.getString(3), (one, next) -> one + ";" + next);
-            } else {
-                definitions.put(row.getString(2), row.getString(3));
-            }
-        });
-        RelationSizes sizes = new RelationSizes(null, definitions);
-        Map<String, Double> written = new HashMap<>();
-        triggers.forEach((table, sql) -> written.put(table, QuerySize.of(sql, sizes)));
-        return new Schema(version, sizes, written, nodeDependentViews(definitions));
+    private static Verdict verdict(Known known, Session session, SqlText text) {
+        boolean involvesSession = session.createdRelations != null || text.head().verb().equals("CREATE");
+        if (involvesSession) {
+            return judge(known, session, text);
+        }
+        Verdict verdict = known.verdicts.get(text.sql());
+        return verdict != null ? verdict : known.verdicts.put(text.sql(), judge(known, session, text));
     }
 
-    private static Map<String, String> nodeDependentViews(Map<String, String> definitions) {
-        Map<String, String> views = new HashMap<>();
-        definitions.forEach((name, sql) -> {
-            SqlText text = SqlText.parse(sql);
-            if (text.kind() == Kind.REFUSED) {
-                views.put(
-                        name.toLowerCase(Locale.ROOT),
-                        "the view " + Token.quoted(name) + " can't be used in a write: " + text.refusal());
-            }
-        });
-        // A view that reads such a view also differs from node to node.
-        for (int before = -1; before < views.size() && !views.isEmpty(); ) {
-            before = views.size();
-            definitions.forEach((name, sql) -> {
-                List<String> read = new ArrayList<>();
-                QuerySize.ofCreated(sql, noting(views, read));
-                if (!read.isEmpty()) {
-                    views.putIfAbsent(name.toLowerCase(Locale.ROOT), String.valueOf(views.get(read.get(0))));
-                }
-            });
+    private static Verdict judge(Known known, Session session, SqlText text) {
+        double size = size(known.schema.sizes(), session, text);
+        String refusal = size < QuerySize.MAX_SIZE ? known.views.refusal(text) : QuerySize.TOO_LARGE;
+        return new Verdict(refusal, size >= StatementSizes.MIN_HEAVY_SIZE, ShadowTables.isSuspect(text.head()));
+    }
+
+    /** The session remembers the views and tables that a statement creates, for the rest of its transaction. */
+    private static double size(StatementSizes sizes, Session session, SqlText text) {
+        RelationSizes visible = session.createdRelations == null ? sizes.relations() : session.createdRelations;
+        SqlHead head = text.head();
+        String created = head.verb().equals("CREATE") ? head.word() : "";
+        String name = head.table();
+        double columns = 0;
+        if (name != null && (created.equals("VIEW") || created.equals("TABLE"))) {
+            RelationSizes own =
+                    session.createdRelations == null ? new RelationSizes(visible, Map.of()) : session.createdRelations;
+            own.add(name, text.sql());
+            session.createdRelations = own;
+            Relation relation = own.apply(name.toLowerCase(Locale.ROOT));
+            columns = relation == null ? 0 : relation.largest(); // copying or comparing the data reads all columns
         }
-        return views;
+        boolean isOnlyParsed = created.equals("VIEW") || created.equals("TRIGGER");
+        return isOnlyParsed ? 0 : columns + sizes.of(text, visible);
+    }
+
+    private @Nullable String shadowRefusal(RequestContext call, ParsedStatement statement, Set<String> ordinary)
+            throws IOException {
+        SqlHead head = statement.text().head();
+        if (!ShadowTables.needsCheck(head, ordinary)) {
+            return null;
+        }
+        String sql = statement.statement().sql();
+        return readers.read(
+                        call,
+                        reader -> Optional.ofNullable(ShadowTables.complaint(reader.connection, sql, head, ordinary)))
+                .orElse(null);
     }
 }
