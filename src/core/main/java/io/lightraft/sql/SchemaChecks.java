@@ -90,7 +90,8 @@ final class SchemaChecks {
     }
 
     private static Verdict verdict(Known known, Session session, SqlText text) {
-        boolean involvesSession = session.createdRelations != null || text.head().verb().equals("CREATE");
+        boolean involvesSession =
+                session.createdRelations != null || text.head().verb().equals("CREATE");
         if (involvesSession) {
             return judge(known, session, text);
         }

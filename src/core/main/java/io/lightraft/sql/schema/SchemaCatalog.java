@@ -1,15 +1,12 @@
 package io.lightraft.sql.schema;
 
-import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaCatalog {
 
     public static final SchemaCatalog EMPTY = new SchemaCatalog(List.of());
-
-    private static final String OBJECTS =
-            "SELECT type, name, tbl_name, rootpage, coalesce(sql, '') FROM main.sqlite_schema ORDER BY rowid";
 
     private final List<SchemaObject> objects;
     private final Map<String, SchemaObject> byName = new HashMap<>();
@@ -40,12 +34,7 @@ public final class SchemaCatalog {
 
     /** Reads the schema as the connection sees it now. */
     public static SchemaCatalog read(Connection connection) throws SQLException {
-        return new SchemaCatalog(Queries.list(connection, OBJECTS, SchemaCatalog::object));
-    }
-
-    private static SchemaObject object(ResultSet row) throws SQLException {
-        SchemaObject.Type type = SchemaObject.Type.valueOf(row.getString(1).toUpperCase(Locale.ROOT));
-        return new SchemaObject(type, row.getString(2), row.getString(3), row.getInt(4), row.getString(5));
+        return new SchemaCatalog(SchemaReader.of(connection).objects());
     }
 
     /** Returns all objects in the order of their creation, including SQLite's and Lightraft's own. */

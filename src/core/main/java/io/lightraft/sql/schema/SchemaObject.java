@@ -16,6 +16,15 @@ public record SchemaObject(Type type, String name, String table, int rootPage, S
         TRIGGER
     }
 
+    public boolean isTableOrView() {
+        return type == Type.TABLE || type == Type.VIEW;
+    }
+
+    /** Whether it is a table that is not virtual. */
+    public boolean isStoredTable() {
+        return type == Type.TABLE && rootPage > 0;
+    }
+
     public boolean isVirtualTable() {
         return type == Type.TABLE && rootPage == 0;
     }

@@ -1,0 +1,154 @@
+package io.lightraft.sql.schema;
+
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.text.SchemaText;
+import io.lightraft.sql.text.Token;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks SQLite about the objects of a main database. It remembers nothing, so it also sees a transaction's own changes.
+ * It runs pragmas as statements: a user's table could hide the table-valued function of the same name.
+ */
+public final class SchemaReader {
+
+    /** Runs a query or a pragma, and returns its rows. */
+    public interface Source {
+        List<List<@Nullable Object>> rows(String sql, Object... parameters) throws SQLException;
+    }
+
+    private static final String OBJECTS =
+            "SELECT type, name, tbl_name, rootpage, coalesce(sql, '') FROM main.sqlite_schema";
+
+    /** By the value of the column {@code hidden} of {@code PRAGMA table_xinfo}. */
+    private static final List<TableColumn.Kind> KINDS = List.of(
+            TableColumn.Kind.ORDINARY, TableColumn.Kind.HIDDEN, TableColumn.Kind.VIRTUAL, TableColumn.Kind.STORED);
+
+    private final Source source;
+
+    public SchemaReader(Source source) {
+        this.source = source;
+    }
+
+    public static SchemaReader of(Connection connection) {
+        return new SchemaReader((sql, parameters) -> Queries.list(connection, sql, SchemaReader::values, parameters));
+    }
+
+    private static List<@Nullable Object> values(ResultSet row) throws SQLException {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
+            values.add(row.getString(column));
+        }
+        return values;
+    }
+
+    /** Returns all objects in the order of their creation, including SQLite's and Lightraft's own. */
+    public List<SchemaObject> objects() throws SQLException {
+        return objects(" ORDER BY rowid");
+    }
+
+    /** Returns the table, view or index with that name, or null if there is none. */
+    public @Nullable SchemaObject find(String name) throws SQLException {
+        List<SchemaObject> found = objects(" WHERE type <> 'trigger' AND name = ? COLLATE NOCASE", name);
+        return found.isEmpty() ? null : found.get(0);
+    }
+
+    public List<SchemaObject> triggersOn(String table) throws SQLException {
+        return objects(" WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE", table);
+    }
+
+    private List<SchemaObject> objects(String clause, Object... parameters) throws SQLException {
+        List<SchemaObject> objects = new ArrayList<>();
+        for (List<@Nullable Object> row : source.rows(OBJECTS + clause, parameters)) {
+            objects.add(new SchemaObject(type(text(row, 0)), text(row, 1), text(row, 2), number(row, 3), text(row, 4)));
+        }
+        return objects;
+    }
+
+    /** SQLite takes any row without a definition for an implied index, whatever its type says. */
+    private static SchemaObject.Type type(String name) {
+        return switch (name.toLowerCase(Locale.ROOT)) {
+            case "table" -> SchemaObject.Type.TABLE;
+            case "view" -> SchemaObject.Type.VIEW;
+            case "trigger" -> SchemaObject.Type.TRIGGER;
+            default -> SchemaObject.Type.INDEX;
+        };
+    }
+
+    /** Describes a table that is not virtual. */
+    public TableDefinition table(SchemaObject table) throws SQLException {
+        List<TableColumn> columns = columns(table.name());
+        List<UniqueIndex> indexes = new ArrayList<>();
+        for (List<@Nullable Object> row : pragma("index_list", table.name())) { // seq, name, unique, origin
+            if (number(row, 2) != 0) {
+                indexes.add(uniqueIndex(text(row, 1), text(row, 3).equals("pk"), columns));
+            }
+        }
+        // Only a table without a rowid is its own primary index.
+        boolean hasRowid = pragma("index_info", table.name()).isEmpty();
+        return new TableDefinition(table.name(), table.sql(), columns, List.copyOf(indexes), hasRowid);
+    }
+
+    /** Returns the columns of any table or view, or an empty list if there is none of that name. */
+    public List<TableColumn> columns(String table) throws SQLException {
+        List<TableColumn> columns = new ArrayList<>();
+        for (List<@Nullable Object> row :
+                pragma("table_xinfo", table)) { // cid, name, type, notnull, default, pk, hidden
+            columns.add(new TableColumn(
+                    text(row, 1),
+                    text(row, 2),
+                    number(row, 3) != 0,
+                    row.get(4) == null ? null : text(row, 4),
+                    number(row, 5),
+                    KINDS.get(number(row, 6))));
+        }
+        return List.copyOf(columns);
+    }
+
+    private UniqueIndex uniqueIndex(String name, boolean primary, List<TableColumn> columns) throws SQLException {
+        SchemaObject index = find(name);
+        boolean isImplied = index == null || index.sql().isEmpty();
+        SchemaText.Index written = isImplied ? SchemaText.Index.NONE : SchemaText.index(index.sql());
+        List<UniqueIndex.Term> terms = new ArrayList<>();
+        for (List<@Nullable Object> row : pragma("index_xinfo", name)) { // seqno, cid, name, desc, coll, key
+            if (number(row, 5) != 0) {
+                TableColumn column = number(row, 1) < 0 ? null : columns.get(number(row, 1));
+                String sql = column == null ? written.terms().get(terms.size()) : Token.quoted(column.name());
+                terms.add(new UniqueIndex.Term(column, sql, text(row, 4)));
+            }
+        }
+        return new UniqueIndex(name, primary, List.copyOf(terms), written.condition());
+    }
+
+    public List<ForeignKey> foreignKeys(String table) throws SQLException {
+        Map<Integer, ForeignKey> keys = new TreeMap<>();
+        for (List<@Nullable Object> row : pragma("foreign_key_list", table)) { // id, seq, table, from, to
+            ForeignKey key = keys.computeIfAbsent(
+                    number(row, 0), id -> new ForeignKey(new ArrayList<>(), text(row, 2), new ArrayList<>()));
+            key.columns().add(text(row, 3));
+            if (row.get(4) != null) {
+                key.parentColumns().add(text(row, 4));
+            }
+        }
+        return List.copyOf(keys.values());
+    }
+
+    private List<List<@Nullable Object>> pragma(String name, String object) throws SQLException {
+        return source.rows("PRAGMA main." + name + "(" + Token.quoted(object) + ")");
+    }
+
+    private static String text(List<@Nullable Object> row, int column) {
+        return String.valueOf(row.get(column));
+    }
+
+    private static int number(List<@Nullable Object> row, int column) {
+        return row.get(column) == null ? 0 : (int) Long.parseLong(text(row, column));
+    }
+}

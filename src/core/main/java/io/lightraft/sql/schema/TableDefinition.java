@@ -1,0 +1,82 @@
+package io.lightraft.sql.schema;
+
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The structure of a table that is not virtual.
+ *
+ * @param name as the schema spells it
+ * @param sql its CREATE TABLE statement
+ * @param uniqueIndexes in an order that may differ between connections
+ */
+public record TableDefinition(
+        String name, String sql, List<TableColumn> columns, List<UniqueIndex> uniqueIndexes, boolean hasRowid) {
+
+    /** The names that mean the rowid, unless a column has them. */
+    public static final List<String> ROWID_ALIASES = List.of("rowid", "_rowid_", "oid");
+
+    /** Returns the columns of the primary key, in its order. */
+    public List<TableColumn> keyColumns() {
+        return TableColumn.primaryKey(columns);
+    }
+
+    /** Returns null if there is no primary key, or it is the rowid. */
+    public @Nullable UniqueIndex primaryIndex() {
+        return uniqueIndexes.stream().filter(UniqueIndex::primary).findAny().orElse(null);
+    }
+
+    /** Returns the column that is the rowid, or null. It is the only primary key without an index. */
+    public @Nullable TableColumn rowidColumn() {
+        List<TableColumn> key = keyColumns();
+        return hasRowid && primaryIndex() == null && !key.isEmpty() ? key.get(0) : null;
+    }
+
+    /** Returns the names that mean the rowid: first its column's, then the aliases that no column hides. */
+    public List<String> rowidNames() {
+        if (!hasRowid) {
+            return List.of();
+        }
+        Stream<String> free = ROWID_ALIASES.stream()
+                .filter(alias -> columns.stream()
+                        .noneMatch(column -> AsciiCase.lower(column.name()).equals(alias)));
+        return Stream.concat(Stream.ofNullable(rowidColumn()).map(TableColumn::name), free)
+                .toList();
+    }
+
+    public boolean hasAutoincrement() {
+        return SqlLexer.tokens(sql).stream().anyMatch(token -> token.isWord("AUTOINCREMENT"));
+    }
+
+    public boolean isStrict() {
+        boolean strict = false;
+        for (Token token : SqlLexer.tokens(sql)) {
+            strict = !token.isOther(')') && (strict || token.isWord("STRICT")); // options follow the last parenthesis
+        }
+        return strict;
+    }
+
+    /** Returns the names in the expressions of all generated columns, in lower case. */
+    public Set<String> generatedFrom() {
+        Set<String> names = new HashSet<>();
+        List<Token> tokens = SqlLexer.tokens(sql);
+        int depth = 0; // of the parentheses after AS
+        for (int i = 1; i < tokens.size(); i++) {
+            Token token = tokens.get(i);
+            if (token.isOther('(') && (depth > 0 || tokens.get(i - 1).isWord("AS"))) {
+                depth++;
+            } else if (depth > 0 && token.isOther(')')) {
+                depth--;
+            } else if (depth > 0) {
+                names.add(AsciiCase.lower(token.text()));
+            }
+        }
+        return names;
+    }
+}
