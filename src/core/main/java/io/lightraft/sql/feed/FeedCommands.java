@@ -2,13 +2,13 @@ package io.lightraft.sql.feed;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult.Failed;
-import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.SqlText;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -33,15 +33,16 @@ final class FeedCommands {
         if (isWatched(table)) {
             return null;
         }
-        String name = nameInSchema(table);
-        if (name == null) {
+        SchemaObject found = findTableOrView(table);
+        if (found == null) {
             return noSuchTable(table);
         }
+        String name = found.name();
         if (name.length() > MAX_NAME_CHARS) {
             return refused("can't watch a table whose name has more than " + MAX_NAME_CHARS + " characters; rename it");
         }
         if (AsciiCase.lower(name).startsWith(SqlText.RESERVED_PREFIX)
-                || TableDefinition.read(writer.connection(), name) == null) {
+                || !WatchedTable.isOrdinary(writer.connection(), found)) {
             return refused("can't watch " + name + ": only ordinary tables can be watched, not views, virtual tables"
                     + " or internal tables; watch the table that has the rows");
         }
@@ -53,7 +54,7 @@ final class FeedCommands {
     @Nullable
     Failed unwatch(String table) throws SQLException {
         if (!isWatched(table)) {
-            return nameInSchema(table) == null ? noSuchTable(table) : null;
+            return findTableOrView(table) == null ? noSuchTable(table) : null;
         }
         writer.execute("DELETE FROM main._lightraft_watched WHERE name = ?", table);
         schema.invalidate();
@@ -64,13 +65,9 @@ final class FeedCommands {
         return writer.number("SELECT count(*) FROM main._lightraft_watched WHERE name = ?", table) > 0;
     }
 
-    private @Nullable String nameInSchema(String table) throws SQLException {
-        List<String> names = Queries.list(
-                writer.connection(),
-                "SELECT name FROM main.sqlite_schema WHERE type IN ('table', 'view') AND name = ? COLLATE NOCASE",
-                row -> row.getString(1),
-                table);
-        return names.isEmpty() ? null : names.get(0);
+    private @Nullable SchemaObject findTableOrView(String table) throws SQLException {
+        SchemaObject found = SchemaReader.of(writer.connection()).find(table);
+        return found != null && found.isTableOrView() ? found : null;
     }
 
     private static Failed noSuchTable(String table) {

@@ -1,17 +1,20 @@
 package io.lightraft.sql.feed;
 
 import io.lightraft.sql.command.Rules;
-import io.lightraft.sql.feed.TableDefinition.Column;
-import io.lightraft.sql.feed.TableDefinition.Term;
-import io.lightraft.sql.feed.TableDefinition.UniqueIndex;
-import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableColumn;
+import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.schema.UniqueIndex;
+import io.lightraft.sql.schema.UniqueIndex.Term;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SchemaText;
+import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +60,7 @@ final class WatchedTable {
 
     private final Rules rules;
     private final boolean indexesComputeWithRowid;
-    private final List<Column> columns;
+    private final List<TableColumn> columns;
     private final List<Integer> identityInRow = new ArrayList<>();
     private final Change.Layout keyLayout;
     private final Change.Layout rowidLayout;
@@ -68,28 +71,33 @@ final class WatchedTable {
 
     /** Returns null if there is no ordinary table of that name. */
     static @Nullable WatchedTable describe(SQLiteConnection connection, String name, Rules rules) throws SQLException {
-        TableDefinition definition = TableDefinition.read(connection, name);
-        return definition == null ? null : new WatchedTable(name, definition, rules);
+        SchemaReader schema = SchemaReader.of(connection);
+        SchemaObject table = schema.find(name);
+        return table != null && isOrdinary(connection, table)
+                ? new WatchedTable(name, schema.table(table), rules)
+                : null;
+    }
+
+    /** Whether an object is a table that can have triggers. */
+    static boolean isOrdinary(SQLiteConnection connection, SchemaObject table) throws SQLException {
+        String write = "DELETE FROM main." + Token.quoted(table.name());
+        return table.isStoredTable()
+                && !AsciiCase.lower(table.name()).startsWith("sqlite_")
+                && ShadowTables.complaint(connection, write, SqlHead.of(write), new HashSet<>()) == null;
     }
 
     private WatchedTable(String name, TableDefinition definition, Rules rules) {
         this.name = name;
         this.rules = rules;
         columns = definition.columns();
-        List<Column> keyColumns = columns.stream()
-                .filter(column -> column.keyPosition() > 0)
-                .sorted(Comparator.comparingInt(Column::keyPosition))
-                .toList();
-        List<String> key = keyColumns.stream().map(Column::name).toList();
+        List<TableColumn> keyColumns = definition.keyColumns();
+        List<String> key = keyColumns.stream().map(TableColumn::name).toList();
         List<String> stored = columns.stream()
-                .filter(column -> !column.virtual())
-                .map(Column::name)
+                .filter(column -> column.kind() != TableColumn.Kind.VIRTUAL)
+                .map(TableColumn::name)
                 .toList();
-        UniqueIndex primary = definition.indexes().stream()
-                .filter(UniqueIndex::primary)
-                .findAny()
-                .orElse(null);
-        String rowid = !definition.hasRowid() ? null : primary == null && !key.isEmpty() ? key.get(0) : freeRowidName();
+        UniqueIndex primary = definition.primaryIndex();
+        String rowid = definition.rowidNames().stream().findFirst().orElse(null);
         keyHasDefault = primary != null && keyColumns.stream().anyMatch(column -> column.nullReplacement() != null);
         resetsOnly = definition.hasRowid() && rowid == null
                 || String.join("", columnNames()).length() > MAX_NAMES_CHARS;
@@ -120,14 +128,14 @@ final class WatchedTable {
         if (rowid != null) {
             conflicts.add(new ConflictQuery("SELECT " + String.join(", ", identity) + from + hasRowid, List.of(0)));
         }
-        definition.indexes().forEach(index -> conflicts.add(conflictQuery(index)));
+        ConflictOrder.sorted(definition.uniqueIndexes()).forEach(index -> conflicts.add(conflictQuery(index)));
         indexesComputeWithRowid = rules.findAllReplacedRows() && rowid != null && computesWith(rowid, definition);
     }
 
     /** Whether a unique index has an expression or a generated column whose value may depend on a column. */
     private boolean computesWith(String column, TableDefinition definition) {
         boolean generatedFromIt = definition.generatedFrom().contains(AsciiCase.lower(column));
-        return definition.indexes().stream()
+        return definition.uniqueIndexes().stream()
                 .flatMap(index -> index.terms().stream())
                 .filter(term -> term.column() == null || term.column().generated())
                 .flatMap(term -> namedIn(term).stream())
@@ -137,14 +145,6 @@ final class WatchedTable {
     /** Whether the {@link #conflicts} of a new row can't be found, because they depend on the rowid that it will get. */
     boolean needsUnknownRowid(List<@Nullable Object> reportedValues) {
         return indexesComputeWithRowid && UNKNOWN_ROWID.equals(reportedValues.get(0));
-    }
-
-    private @Nullable String freeRowidName() {
-        return Rowids.ALIASES.stream()
-                .filter(rowid -> columns.stream()
-                        .noneMatch(column -> AsciiCase.lower(column.name()).equals(rowid)))
-                .findFirst()
-                .orElse(null);
     }
 
     /** Compares row values, as a long chain of ANDs would exceed SQLite's depth of expressions. */
@@ -172,7 +172,7 @@ final class WatchedTable {
         return new ConflictQuery("SELECT " + String.join(", ", identity) + from + where, arguments);
     }
 
-    private List<Column> namedIn(Term term) {
+    private List<TableColumn> namedIn(Term term) {
         Set<String> words = SqlLexer.tokens(term.sql()).stream()
                 .map(token -> AsciiCase.lower(token.text()))
                 .collect(Collectors.toSet());
@@ -189,7 +189,7 @@ final class WatchedTable {
     private String onTypedRow(Term term, List<Integer> arguments) {
         StringBuilder names = new StringBuilder();
         StringBuilder values = new StringBuilder();
-        for (Column column : namedIn(term)) {
+        for (TableColumn column : namedIn(term)) {
             String quoted = Token.quoted(column.name());
             String value = newValue(column, arguments);
             if (column.nullReplacement() != null) {
@@ -211,9 +211,9 @@ final class WatchedTable {
     }
 
     /** Returns the SQL for the value that a column is about to get, and adds it to the arguments. */
-    private String newValue(Column column, List<Integer> arguments) {
+    private String newValue(TableColumn column, List<Integer> arguments) {
         // Before an UPDATE, some releases of SQLite compute a generated column only from columns that a trigger names.
-        for (Column needed : column.generated() ? columns : List.of(column)) {
+        for (TableColumn needed : column.generated() ? columns : List.of(column)) {
             if (!reported.contains(Token.quoted(needed.name()))) {
                 reported.add(Token.quoted(needed.name()));
             }
@@ -231,7 +231,7 @@ final class WatchedTable {
      * Returns the SQL for the default that replaces a NULL. Returns null if there is none, or if it may call a function:
      * that could draw from the entry's random numbers.
      */
-    private static @Nullable String constant(Column column) {
+    private static @Nullable String constant(TableColumn column) {
         String fallback = column.nullReplacement();
         return fallback == null || SqlLexer.tokens(fallback).stream().anyMatch(token -> token.isOther('('))
                 ? null
@@ -240,7 +240,7 @@ final class WatchedTable {
 
     /** Returns the names of all columns, including virtual ones. */
     List<String> columnNames() {
-        return columns.stream().map(Column::name).toList();
+        return columns.stream().map(TableColumn::name).toList();
     }
 
     String selectAll() {

@@ -1,8 +1,9 @@
 package io.lightraft.sql.feed.read;
 
-import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.feed.Position;
 import io.lightraft.sql.feed.StoredChanges;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.Token;
@@ -139,9 +140,9 @@ final class FeedPages {
     }
 
     private static FeedException notWatched(Connection connection, String name) throws SQLException {
-        String query = "SELECT 1 FROM main.sqlite_schema WHERE type IN ('table', 'view') AND name = ? COLLATE NOCASE";
+        SchemaObject found = SchemaReader.of(connection).find(name);
         return FeedException.invalid(
-                Queries.list(connection, query, row -> 1, name).isEmpty()
+                found == null || !found.isTableOrView()
                         ? "no such table: " + name
                         : "the table " + name + " is not watched. Run PRAGMA watch=" + Token.literal(name) + " first");
     }
