@@ -3,6 +3,7 @@ package io.lightraft.sql.rowid;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.InsertText;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
@@ -10,7 +11,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.DataAccessException;
 
 /**
  * Finds the INSERTs that leave the rowid to SQLite. It remembers the schema, so it is only good until that changes.
@@ -55,12 +55,12 @@ public final class RowidInserts {
 
     @Nullable
     RowidTable table(String name) throws SQLException {
-        try {
-            return tables.computeIfAbsent(name, absent -> Optional.ofNullable(RowidTable.read(writer.jdbc(), name)))
-                    .orElse(null);
-        } catch (DataAccessException e) {
-            throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e);
+        Optional<RowidTable> table = tables.get(name);
+        if (table == null) {
+            table = Optional.ofNullable(RowidTable.read(SchemaReader.of(writer.connection()), name));
+            tables.put(name, table);
         }
+        return table.orElse(null);
     }
 
     /** Returns the rowid after which SQLite would continue, in a table that takes a given rowid. */

@@ -1,14 +1,15 @@
 package io.lightraft.sql.rowid;
 
-import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
-import java.util.ArrayList;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * What the schema says about how a table gets its rowids.
@@ -22,57 +23,35 @@ import org.springframework.jdbc.core.JdbcTemplate;
 record RowidTable(
         String name, List<String> columns, List<String> rowidNames, String lastRowidQuery, boolean takesGivenRowid) {
 
-    private static final String TABLE =
-            "SELECT name, sql, rootpage FROM main.sqlite_schema" + " WHERE type = 'table' AND name = ? COLLATE NOCASE";
-    /** The rowid's alias is the only primary key without an index. */
-    private static final String COLUMNS = "SELECT name, hidden, pk AND NOT EXISTS(SELECT 1 FROM"
-            + " pragma_index_list(?1, 'main') WHERE origin = 'pk') FROM pragma_table_xinfo(?1, 'main') ORDER BY cid";
-
-    private static final String TRIGGERS =
-            "SELECT sql FROM main.sqlite_schema WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE";
-
-    private record Definition(String name, List<Token> tokens, boolean isVirtual) {}
-
     /** Reads a table's definition. Returns null if there is no such table, or it has no rowids. */
-    static @Nullable RowidTable read(JdbcTemplate jdbc, String table) {
-        List<Definition> found = jdbc.query(
-                TABLE,
-                (row, number) ->
-                        new Definition(row.getString(1), SqlLexer.tokens(row.getString(2)), row.getLong(3) == 0),
-                table);
-        if (found.isEmpty() || has(found.get(0).tokens, "WITHOUT", "ROWID")) {
+    static @Nullable RowidTable read(SchemaReader schema, String name) throws SQLException {
+        SchemaObject found = schema.find(name);
+        if (found == null || found.type() != SchemaObject.Type.TABLE) {
             return null;
         }
-        Definition definition = found.get(0);
-        List<String> columns = new ArrayList<>();
-        List<String> rowidNames = new ArrayList<>(Rowids.ALIASES);
-        if (!definition.isVirtual) {
-            jdbc.query(
-                    COLUMNS,
-                    row -> {
-                        String column = AsciiCase.lower(row.getString(1));
-                        rowidNames.remove(column);
-                        if (row.getBoolean(3)) {
-                            rowidNames.add(0, column);
-                        }
-                        if (row.getInt(2) == 0) {
-                            columns.add(column);
-                        }
-                    },
-                    definition.name);
+        if (found.isVirtualTable()) {
+            return new RowidTable(found.name(), List.of(), TableDefinition.ROWID_ALIASES, "", false);
         }
-        boolean takesGivenRowid = !definition.isVirtual
-                && !rowidNames.isEmpty()
+        TableDefinition table = schema.table(found);
+        if (!table.hasRowid()) {
+            return null;
+        }
+        List<String> columns = table.columns().stream()
+                .filter(column -> !column.generated())
+                .map(column -> AsciiCase.lower(column.name()))
+                .toList();
+        List<String> rowidNames =
+                table.rowidNames().stream().map(AsciiCase::lower).toList();
+        List<Token> tokens = SqlLexer.tokens(table.sql());
+        boolean takesGivenRowid = !rowidNames.isEmpty()
                 // REPLACE would delete another transaction's row, and still give the same answer.
-                && !has(definition.tokens, "CONFLICT", "REPLACE")
-                && !has(definition.tokens, "CONFLICT", "IGNORE")
+                && !has(tokens, "CONFLICT", "REPLACE")
+                && !has(tokens, "CONFLICT", "IGNORE")
                 // The update hook garbles such names, so a lost reservation would go unnoticed.
-                && definition.name.chars().noneMatch(letter -> Character.isSurrogate((char) letter))
-                && jdbc.query(TRIGGERS, (row, number) -> row.getString(1), table).stream()
-                        .noneMatch(RowidTable::runsBeforeInsert);
-        boolean autoincrement = definition.tokens.stream().anyMatch(token -> token.isWord("AUTOINCREMENT"));
-        String query = takesGivenRowid ? lastRowidQuery(definition.name, rowidNames.get(0), autoincrement) : "";
-        return new RowidTable(definition.name, columns, rowidNames, query, takesGivenRowid);
+                && table.name().chars().noneMatch(letter -> Character.isSurrogate((char) letter))
+                && schema.triggersOn(name).stream().map(SchemaObject::sql).noneMatch(RowidTable::runsBeforeInsert);
+        String query = takesGivenRowid ? lastRowidQuery(table.name(), rowidNames.get(0), table.hasAutoincrement()) : "";
+        return new RowidTable(table.name(), columns, rowidNames, query, takesGivenRowid);
     }
 
     /** Such a trigger sees -1 for a rowid that SQLite has yet to choose. BEFORE is the default. */
