@@ -2,6 +2,7 @@ package io.lightraft.backup.undo;
 
 import io.lightraft.backup.undo.Table.Column;
 import io.lightraft.backup.undo.Table.KeyPart;
+import io.lightraft.sql.schema.Affinity;
 import io.lightraft.sql.text.Token;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ record ChangedTable(Table table, TableDiff diff, List<Reference> references, lon
     List<Column> columns() {
         List<Column> columns = new ArrayList<>(table.columns());
         if (keepsRowid()) {
-            columns.add(0, new Column(Objects.requireNonNull(table.rowid()), "INTEGER", "NULL", false));
+            columns.add(0, new Column(Objects.requireNonNull(table.rowid()), Affinity.INTEGER, "NULL", false));
         }
         return columns;
     }

@@ -1,8 +1,8 @@
 package io.lightraft.backup.undo;
 
-import io.lightraft.backup.undo.Table.ForeignKey;
 import io.lightraft.backup.undo.Table.KeyPart;
 import io.lightraft.backup.undo.Table.UniqueKey;
+import io.lightraft.sql.schema.ForeignKey;
 import io.lightraft.sql.text.AsciiCase;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,22 @@
 package io.lightraft.backup.undo;
 
 import io.lightraft.backup.undo.Table.Column;
-import io.lightraft.backup.undo.Table.ForeignKey;
 import io.lightraft.backup.undo.Table.KeyPart;
 import io.lightraft.backup.undo.Table.Kind;
 import io.lightraft.backup.undo.Table.UniqueKey;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
-import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.schema.Affinity;
+import io.lightraft.sql.schema.ForeignKey;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableColumn;
+import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.schema.UniqueIndex;
 import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,7 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,16 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Map<String, Long> sequences) {
 
-    private static final String DEFINITIONS = """
-            SELECT type, name, lower(tbl_name), sql FROM sqlite_schema
-            WHERE sql NOT NULL AND lower(tbl_name) NOT GLOB 'sqlite_*' AND lower(name) NOT GLOB '_lightraft_*'
-              AND lower(tbl_name) NOT GLOB '_lightraft_*'
-              AND tbl_name NOT IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')
-            ORDER BY rowid""";
-
-    private static final String SHADOWS = """
-            SELECT name FROM pragma_table_list WHERE type = 'shadow'
-              AND lower(rtrim(lower(name), 'abcdefghijklmnopqrstuvwxyz')) = lower(?) || '_'""";
+    private static final String OWN_PREFIX = SqlText.RESERVED_PREFIX + "_";
 
     /** A row of sqlite_schema. The table's name is in lower case. */
     record Definition(String type, String name, String table, String sql) {
@@ -63,22 +60,24 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
 
     static Schema read(Path file) throws SQLException {
         try (Connection connection = SqliteConnections.openCopy(file)) {
+            SchemaReader reader = SchemaReader.of(connection);
+            Set<String> shadows = ShadowTables.names(connection);
             Schema schema = new Schema(new LinkedHashMap<>(), new LinkedHashMap<>(), new HashMap<>());
-            for (Definition each : Queries.list(
-                    connection,
-                    DEFINITIONS,
-                    row -> new Definition(row.getString(1), row.getString(2), row.getString(3), row.getString(4)))) {
-                schema.definitions.put(each.id(), each);
-                if (each.isTable()) {
-                    schema.tables.put(
-                            each.table(),
-                            each.sql().regionMatches(true, 0, "CREATE VIRTUAL ", 0, 15)
-                                    ? virtual(connection, each)
-                                    : ordinary(connection, each.name()));
+            for (SchemaObject object : reader.objects()) {
+                if (!isOfUser(object) || shadows.contains(object.table())) {
+                    continue;
+                }
+                String table = AsciiCase.lower(object.table());
+                Definition definition =
+                        new Definition(AsciiCase.lower(object.type().name()), object.name(), table, object.sql());
+                schema.definitions.put(definition.id(), definition);
+                if (object.isVirtualTable()) {
+                    schema.tables.put(table, virtual(reader, object, shadows));
+                } else if (object.isStoredTable()) {
+                    schema.tables.put(table, ordinary(reader.table(object), reader.foreignKeys(object.name())));
                 }
             }
-            if (!texts(connection, "SELECT name FROM sqlite_schema WHERE name = ?", "sqlite_sequence")
-                    .isEmpty()) {
+            if (reader.find("sqlite_sequence") != null) {
                 Queries.forEach(
                         connection,
                         "SELECT lower(name), seq FROM sqlite_sequence",
@@ -88,36 +87,38 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
         }
     }
 
-    private static Table ordinary(Connection connection, String name) throws SQLException {
-        List<UniqueKey> uniqueKeys = new ArrayList<>();
-        List<KeyPart> primaryKey = List.of();
-        List<String> ofPrimaryKey =
-                texts(connection, "SELECT name FROM pragma_index_list(?) WHERE origin = 'pk'", name);
-        for (String index : texts(connection, "SELECT name FROM pragma_index_list(?) WHERE \"unique\"", name)) {
-            UniqueKey key = uniqueKey(connection, index);
-            uniqueKeys.add(key);
-            primaryKey = ofPrimaryKey.contains(index) ? key.parts() : primaryKey;
-        }
-        List<String> declared = texts(connection, "SELECT name FROM pragma_table_info(?) WHERE pk", name);
-        boolean keyIsRowid = primaryKey.isEmpty() && !declared.isEmpty();
-        boolean hasRowid = texts(connection, "SELECT name FROM pragma_table_list(?) WHERE wr", name)
-                .isEmpty();
+    private static boolean isOfUser(SchemaObject object) {
+        String table = AsciiCase.lower(object.table());
+        return !object.sql().isEmpty()
+                && !table.startsWith("sqlite_")
+                && !table.startsWith(OWN_PREFIX)
+                && !AsciiCase.lower(object.name()).startsWith(OWN_PREFIX);
+    }
+
+    private static Table ordinary(TableDefinition table, List<ForeignKey> foreignKeys) {
+        TableColumn rowidColumn = table.rowidColumn();
+        UniqueIndex primary = table.primaryIndex();
+        List<KeyPart> primaryKey =
+                primary == null ? List.of() : uniqueKey(primary).parts();
         return new Table(
-                name,
+                table.name(),
                 Kind.ORDINARY,
-                columns(connection, name),
-                hasRowid && !keyIsRowid ? Rowids.name(connection, "main", name) : null,
-                keyIsRowid ? List.of(new KeyPart(column(declared.get(0)), "")) : primaryKey,
-                uniqueKeys,
-                foreignKeys(connection, name),
+                columns(table.columns(), table.isStrict()),
+                rowidColumn == null ? table.rowidNames().stream().findFirst().orElse(null) : null,
+                rowidColumn == null ? primaryKey : List.of(new KeyPart(column(rowidColumn.name()), "")),
+                table.uniqueIndexes().stream().map(Schema::uniqueKey).toList(),
+                foreignKeys.stream().map(Schema::withQuotedColumns).toList(),
                 "",
                 List.of());
     }
 
-    private static Table virtual(Connection connection, Definition definition) throws SQLException {
-        String name = definition.name();
-        List<Token> tokens = SqlLexer.tokens(definition.sql());
-        List<String> shadows = texts(connection, SHADOWS, name);
+    private static Table virtual(SchemaReader reader, SchemaObject table, Set<String> allShadows) {
+        String name = table.name();
+        List<Token> tokens = SqlLexer.tokens(table.sql());
+        List<String> shadows = allShadows.stream()
+                .filter(shadow -> AsciiCase.lower(shadow.substring(0, shadow.lastIndexOf('_')))
+                        .equals(AsciiCase.lower(name)))
+                .toList();
         String content = option(tokens, "content");
         Kind kind = content == null ? Kind.VIRTUAL : content.isEmpty() ? Kind.OPAQUE : Kind.TEXT_INDEX;
         if (shadows.isEmpty() || (kind == Kind.VIRTUAL && option(tokens, "languageid") != null)) {
@@ -125,7 +126,7 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
         }
         List<Column> columns = List.of();
         try {
-            columns = columns(connection, name);
+            columns = columns(reader.columns(name), false);
         } catch (SQLException e) {
             kind = Kind.OPAQUE; // it needs a module or a tokenizer that only an application had
         }
@@ -155,72 +156,35 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
         return null;
     }
 
-    private static List<Column> columns(Connection connection, String table) throws SQLException {
-        return Queries.list(
-                connection,
-                "SELECT x.name, lower(x.type), dflt_value, hidden, strict FROM pragma_table_xinfo(?1) AS x, pragma_table_list(?1)"
-                        + " WHERE hidden <> 1 ORDER BY cid",
-                row -> new Column(
-                        column(row.getString(1)),
-                        affinity(row.getString(2), row.getBoolean(5)),
-                        row.getString(3) == null ? "NULL" : SchemaText.defaultValue(row.getString(3)),
-                        row.getInt(4) > 0),
-                table);
+    private static List<Column> columns(List<TableColumn> columns, boolean strict) {
+        return columns.stream()
+                .filter(column -> column.kind() != TableColumn.Kind.HIDDEN)
+                .map(column -> new Column(
+                        column(column.name()),
+                        Affinity.of(column.type(), strict),
+                        Objects.requireNonNullElse(column.defaultSql(), "NULL"),
+                        column.generated()))
+                .toList();
     }
 
-    /** Applies SQLite's rules for the affinity of a declared type. */
-    private static String affinity(String type, boolean strict) {
-        if (type.contains("int")) {
-            return "INTEGER";
+    private static UniqueKey uniqueKey(UniqueIndex index) {
+        List<KeyPart> parts = new ArrayList<>();
+        for (UniqueIndex.Term term : index.terms()) {
+            TableColumn indexed = term.column();
+            String expression = indexed == null ? "(" + term.sql() + ")" : column(indexed.name());
+            parts.add(new KeyPart(expression, " COLLATE " + column(term.collation())));
         }
-        if (type.contains("char") || type.contains("clob") || type.contains("text")) {
-            return "TEXT";
-        }
-        if (type.isEmpty() || type.contains("blob") || (strict && type.equals("any"))) {
-            return "BLOB";
-        }
-        return type.contains("real") || type.contains("floa") || type.contains("doub") ? "REAL" : "NUMERIC";
+        return new UniqueKey(index.name(), parts, index.where() == null ? "" : " WHERE" + index.where());
     }
 
-    private static UniqueKey uniqueKey(Connection connection, String index) throws SQLException {
-        List<String> sql = texts(
-                connection, "SELECT sql FROM sqlite_schema WHERE type = 'index' AND name = ? AND sql NOT NULL", index);
-        SchemaText.Index written = sql.isEmpty() ? SchemaText.Index.NONE : SchemaText.index(sql.get(0));
-        List<KeyPart> parts = Queries.list(
-                connection,
-                "SELECT seqno, name, coll FROM pragma_index_xinfo(?) WHERE key ORDER BY seqno",
-                row -> new KeyPart(
-                        row.getString(2) == null
-                                ? "(" + written.terms().get(row.getInt(1)) + ")"
-                                : column(row.getString(2)),
-                        " COLLATE " + column(row.getString(3))),
-                index);
-        return new UniqueKey(index, parts, written.condition() == null ? "" : " WHERE" + written.condition());
-    }
-
-    private static List<ForeignKey> foreignKeys(Connection connection, String table) throws SQLException {
-        Map<Integer, ForeignKey> keys = new TreeMap<>();
-        Queries.forEach(
-                connection,
-                "SELECT id, \"table\", \"from\", \"to\" FROM pragma_foreign_key_list(?) ORDER BY id, seq",
-                row -> {
-                    String parent = row.getString(2);
-                    ForeignKey key = keys.computeIfAbsent(
-                            row.getInt(1), id -> new ForeignKey(new ArrayList<>(), parent, new ArrayList<>()));
-                    key.columns().add(column(row.getString(3)));
-                    if (row.getString(4) != null) {
-                        key.parentColumns().add(column(row.getString(4)));
-                    }
-                },
-                table);
-        return List.copyOf(keys.values());
+    private static ForeignKey withQuotedColumns(ForeignKey key) {
+        return new ForeignKey(
+                key.columns().stream().map(Schema::column).toList(),
+                key.parent(),
+                key.parentColumns().stream().map(Schema::column).toList());
     }
 
     private static String column(String name) {
         return Token.quoted(AsciiCase.lower(name));
-    }
-
-    private static List<String> texts(Connection connection, String query, String parameter) throws SQLException {
-        return Queries.list(connection, query, row -> row.getString(1), parameter);
     }
 }

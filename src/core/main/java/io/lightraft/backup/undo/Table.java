@@ -1,5 +1,7 @@
 package io.lightraft.backup.undo;
 
+import io.lightraft.sql.schema.Affinity;
+import io.lightraft.sql.schema.ForeignKey;
 import io.lightraft.sql.text.Token;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,7 @@ record Table(
     }
 
     /** A column, with its default as an expression. */
-    record Column(String name, String affinity, String defaultValue, boolean generated) {}
+    record Column(String name, Affinity affinity, String defaultValue, boolean generated) {}
 
     /**
      * A column or expression of a key.
@@ -46,9 +48,6 @@ record Table(
 
     /** A unique index. Its condition is a WHERE clause, or empty. */
     record UniqueKey(String index, List<KeyPart> parts, String condition) {}
-
-    /** A foreign key as declared. The parent's columns are empty if it refers to the primary key. */
-    record ForeignKey(List<String> columns, String parent, List<String> parentColumns) {}
 
     String quoted() {
         return Token.quoted(name);

@@ -115,7 +115,7 @@ public final class ShadowTables {
     }
 
     /** Returns the names of all shadow tables, as a case-insensitive set. */
-    private static Set<String> names(Connection connection) throws SQLException {
+    public static Set<String> names(Connection connection) throws SQLException {
         ViewColumns.learn(connection);
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         Queries.forEach(connection, FIND, row -> names.add(row.getString(1)));
