@@ -4,8 +4,11 @@ import static io.lightraft.load.imports.ImportException.shown;
 
 import io.lightraft.load.imports.ColumnProfile.Reading;
 import io.lightraft.load.imports.ColumnProfile.Sample;
+import io.lightraft.sql.schema.Affinity;
+import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -61,11 +64,11 @@ final class ColumnTypes {
     }
 
     /** @param existing the column that is filled; null for a new one */
-    Decision decide(String name, ColumnProfile profile, TargetTable.@Nullable Column existing) {
-        if (options.keepsText(name) || existing != null && existing.isText()) {
+    Decision decide(String name, ColumnProfile profile, @Nullable TableColumn existing) {
+        if (options.keepsText(name) || existing != null && isText(existing)) {
             return Decision.text(null);
         }
-        boolean numeric = existing != null && existing.isNumeric();
+        boolean numeric = existing != null && isNumeric(existing);
         String column = "column " + shown(name);
         if (delimiter == null) {
             return ofTyped(column, profile, existing);
@@ -124,11 +127,11 @@ final class ColumnTypes {
         return reading.hasFractions || groupsDigits && style == styleOfFile ? null : reading.grouped;
     }
 
-    private static Decision ofTyped(String column, ColumnProfile profile, TargetTable.@Nullable Column existing) {
+    private static Decision ofTyped(String column, ColumnProfile profile, @Nullable TableColumn existing) {
         Reading reading = profile.in(NumberStyle.POINT);
         if (existing != null) {
             Sample other = reading.other;
-            boolean odd = existing.isNumeric() && other != null && NumberStyle.POINT.parse(other.text()) == null;
+            boolean odd = isNumeric(existing) && other != null && NumberStyle.POINT.parse(other.text()) == null;
             return new Decision("", null, odd ? notNumeric(column, reading) : null, null);
         } else if (reading.numbers == 0) {
             return Decision.text(whyText(column, profile, reading));
@@ -157,5 +160,25 @@ final class ColumnTypes {
             return column + " is text, as its numbers have a unit: " + profile.first + ".";
         }
         return null;
+    }
+
+    /** Returns a column's type as reports show it. */
+    static String typeOf(TableColumn column) {
+        return column.type().toUpperCase(Locale.ROOT);
+    }
+
+    static boolean isText(TableColumn column) {
+        return Affinity.of(column.type(), true) == Affinity.TEXT;
+    }
+
+    /** Whether SQLite stores text like 12 as an integer in a column. It does for unknown types such as STRING, too. */
+    static boolean convertsToInteger(TableColumn column) {
+        Affinity affinity = Affinity.of(column.type(), true);
+        return affinity == Affinity.INTEGER || affinity == Affinity.NUMERIC;
+    }
+
+    /** Whether a column is meant for numbers. A DATE or a BOOLEAN has the affinity NUMERIC too, but is not. */
+    private static boolean isNumeric(TableColumn column) {
+        return !isText(column) && typeOf(column).matches(".*(INT|REAL|FLOA|DOUB|DEC|NUM).*");
     }
 }

@@ -8,6 +8,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
@@ -157,13 +158,13 @@ final class SqliteImport {
         List<String> from = new ArrayList<>();
         List<ImportResult.Column> to = new ArrayList<>();
         for (ImportResult.Column column : columns(source, table.name)) {
-            TargetTable.Column target = existing.find(column.name());
+            TableColumn target = existing.find(column.name());
             if (target == null && !options.ignoreUnknown()) {
                 throw new ImportException("table " + shown(table.name) + " has no column " + shown(column.name())
                         + ". Use --ignore-unknown to leave it out");
             } else if (target != null && !target.generated()) {
                 from.add(column.name());
-                to.add(new ImportResult.Column(target.name(), target.type()));
+                to.add(new ImportResult.Column(target.name(), ColumnTypes.typeOf(target)));
             }
         }
         if (from.isEmpty()) {

@@ -4,6 +4,7 @@ import static io.lightraft.load.imports.ImportException.shown;
 import static io.lightraft.sql.text.Token.quoted;
 
 import io.lightraft.load.imports.ColumnTypes.Decision;
+import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,11 +46,11 @@ final class TableImport {
     /** A column of the file. */
     private static final class Field {
         final String name;
-        final TargetTable.@Nullable Column target;
+        final @Nullable TableColumn target;
         ColumnProfile profile = new ColumnProfile();
         Decision decision = Decision.text(null);
 
-        Field(String name, TargetTable.@Nullable Column target) {
+        Field(String name, @Nullable TableColumn target) {
             this.name = name;
             this.target = target;
         }
@@ -78,10 +79,11 @@ final class TableImport {
         for (int i = 0; i < fields.size(); i++) {
             Field field = fields.get(i);
             if (isImported(field, source.names().get(i))) {
-                TargetTable.Column target = field.target;
+                TableColumn target = field.target;
                 String name = target == null ? field.name : target.name();
                 values.put(name, expression(RowFile.column(i), target));
-                columns.add(new ImportResult.Column(name, target == null ? field.decision.type() : target.type()));
+                columns.add(new ImportResult.Column(
+                        name, target == null ? field.decision.type() : ColumnTypes.typeOf(target)));
             }
         }
         plan.tables.add(new ImportResult.Table(table, existing == null, rows, columns));
@@ -120,11 +122,11 @@ final class TableImport {
     }
 
     private static boolean isNoLargeKey(Field field) {
-        TargetTable.Column target = field.target;
+        TableColumn target = field.target;
         ColumnProfile.Reading values = field.profile.in(NumberStyle.POINT);
         return target == null
-                || !target.primaryKey()
-                || target.isText()
+                || target.keyPosition() == 0
+                || ColumnTypes.isText(target)
                 || target.defaultSql() == null
                         && field.decision.conversion() == null
                         && values.other == null
@@ -176,7 +178,7 @@ final class TableImport {
         }
         for (int i = fields.size(); i < names.size(); i++) {
             String given = names.get(i).replace('\0', ' ');
-            TargetTable.Column target = existing == null || given.isEmpty() ? null : existing.find(given);
+            TableColumn target = existing == null || given.isEmpty() ? null : existing.find(given);
             if (target != null && !usedNames.add(target.name())) {
                 throw new ImportException("the file names the column " + shown(target.name()) + " twice. Remove one");
             }
@@ -227,9 +229,12 @@ final class TableImport {
         } else if (field.target != null && field.target.generated()) {
             plan.notes.add("column " + shown(given) + " was skipped, because it is a generated column.");
             return false;
-        } else if (field.target != null && field.target.convertsToInteger() && field.profile.oversized != null) {
-            throw new ImportException("column " + shown(given) + " is " + field.target.type() + ", and would round an"
-                    + " integer beyond 64 bits: " + field.profile.oversized + ". Import it into a TEXT column");
+        } else if (field.target != null
+                && ColumnTypes.convertsToInteger(field.target)
+                && field.profile.oversized != null) {
+            throw new ImportException(
+                    "column " + shown(given) + " is " + ColumnTypes.typeOf(field.target) + ", and would round an"
+                            + " integer beyond 64 bits: " + field.profile.oversized + ". Import it into a TEXT column");
         } else if (field.decision.ambiguity() != null) {
             throw new ImportException(field.decision.ambiguity());
         }
@@ -240,7 +245,7 @@ final class TableImport {
     }
 
     /** A missing JSON key gets the column's default. So does an empty CSV field, where NULL is not allowed. */
-    private String expression(String value, TargetTable.@Nullable Column target) {
+    private String expression(String value, @Nullable TableColumn target) {
         if (target == null || target.defaultSql() == null || !isTyped && !target.notNull()) {
             return value;
         }
