@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /**
- * Runs nodes of the previous release and of this one side by side, while the drivers of both transfer money. After each
- * step, every kind of client must commit again.
+ * Runs nodes of the previous release and of this one side by side, while the drivers of both, and HTTP clients with
+ * idempotency keys, transfer money. After each step, every kind of client must commit again.
  */
 @Tag("thorough")
 class RollingUpgradeIT {
@@ -112,6 +112,7 @@ class RollingUpgradeIT {
         }
         cluster.startAll();
         cluster.http(0).run(Ledger.SCHEMA.toArray(String[]::new));
+        cluster.http(0).run("PRAGMA watch = account");
     }
 
     private void restart(int node, Path jar) throws Exception {
@@ -131,8 +132,14 @@ class RollingUpgradeIT {
     private void startClientsOfAllNodes() throws Exception {
         String url = JdbcFailOverTests.url(cluster.files);
         startClients("old driver", oldDriver(), url, "");
+        startClients("old driver, concurrent", oldDriver(), url + "?begin=concurrent", "");
         startClients("default mode", new io.lightraft.jdbc.Driver(), url, "");
         startClients("concurrent", new io.lightraft.jdbc.Driver(), url + "?begin=concurrent", "");
+        List<String> hosts = Stream.of(0, 1, 2)
+                .map(node -> "127.0.0.1:" + cluster.files.http(node))
+                .toList();
+        ledger.start("keyed", Tellers.keyed(hosts, false), -1);
+        ledger.start("keyed and heavy", Tellers.keyed(hosts, true), -2);
     }
 
     /** Starts clients that know only this upgraded node, so that it passes their statements on to any leader. */

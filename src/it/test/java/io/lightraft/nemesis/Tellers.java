@@ -5,18 +5,24 @@ import io.lightraft.nemesis.Ledger.Teller;
 import io.lightraft.nemesis.Ledger.Transfer;
 import io.lightraft.nemesis.Sql.Fate;
 import io.lightraft.nemesis.Sql.Reply;
+import java.net.http.HttpClient;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import javax.sql.DataSource;
 
 /** The ways in which clients of the {@link Ledger} make a transfer. */
 public final class Tellers {
 
     private static final String LAST_KEY = "SELECT last_insert_rowid()";
+    private static final String SLOW_BALANCE =
+            "balance + (WITH RECURSIVE n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n LIMIT 20000) SELECT min(i) FROM n)";
+    private static final Duration KEYED_TIMEOUT = Duration.ofSeconds(10);
 
     private Tellers() {}
 
@@ -123,6 +129,27 @@ public final class Tellers {
                 case UNKNOWN -> new Receipt(Fate.UNKNOWN, 0, reply.text());
                 case FAILED, REFUSED -> Receipt.refused(reply.text());
             };
+        };
+    }
+
+    /**
+     * Sends a transfer as one write with an idempotency key, to any of the nodes until its outcome is known.
+     *
+     * @param hosts the {@code address:port} of each node
+     * @param heavy whether it takes more steps than an entry may, so that it runs on the leader first
+     */
+    public static Teller keyed(List<String> hosts, boolean heavy) {
+        HttpClientSql nodes = new HttpClientSql(HttpClient.newHttpClient(), hosts, new Random(), KEYED_TIMEOUT);
+        return transfer -> {
+            Reply reply = nodes.writeUntilKnown(
+                    () -> {},
+                    transfer.debit(heavy ? SLOW_BALANCE : "balance"),
+                    transfer.book() + " RETURNING id",
+                    transfer.credit());
+            if (reply.fate() != Fate.DONE) {
+                return Receipt.refused(reply.text());
+            }
+            return new Receipt(Fate.DONE, Long.parseLong(cell(reply)), "");
         };
     }
 
