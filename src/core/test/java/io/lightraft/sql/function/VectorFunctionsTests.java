@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConnection;
 
-/** The expected answers come from libSQL's own regression tests. */
+/** The expected answers are those that libSQL 0.5.29 gives, except for the messages about a blob's length. */
 class VectorFunctionsTests {
 
     private Connection connection;
@@ -51,28 +51,28 @@ class VectorFunctionsTests {
     @CsvSource(delimiter = '|', textBlock = """
             vector_extract(vector('[]'))                                    | []
             vector_extract(vector(x''))                                     | []
-            vector_extract(vector('  [  1  ,  2  ,  3  ]  '))               | [1,2,3]
-            vector_extract(vector('[-1000000000000000000]'))                | [-1e+18]
-            hex(vector('[1.10101010101010101010101010]'))                   | E6ED8C3F
-            hex(vector32('[1.10101010101010101010101010]'))                 | E6ED8C3F
-            hex(vector64('[1.10101010101010101010101010]'))                 | F37686C4BC9DF13F02
-            vector_extract(x'E6ED8C3F')                                     | [1.10101]
-            vector_extract(x'F37686C4BC9DF13F02')                           | [1.10101]
-            vector_extract(vector(x'F37686C4BC9DF13F01'))                   | [-1075.72,1.88763]
+            vector_extract(vector(' [8 ,-4,  0.5 ] '))                      | [8,-4,0.5]
+            vector_extract(vector('[7300000000000]'))                       | [7.3e+12]
+            hex(vector('[2.718281828459045235360287]'))                     | 54F82D40
+            hex(vector32('[2.718281828459045235360287]'))                   | 54F82D40
+            hex(vector64('[2.718281828459045235360287]'))                   | 6957148B0ABF054002
+            vector_extract(x'54F82D40')                                     | [2.71828]
+            vector_extract(x'6957148B0ABF054002')                           | [2.71828]
+            vector_extract(vector(x'0000C8420000A0BE01'))                   | [100,-0.3125]
             hex(vector64(vector32('[]')))                                   | 02
-            hex(vector32(vector64('[-0.000001,1e-100,1e100,-1e10,1.5]')))   | BD3786B5000000000000807FF90215D00000C03F
-            vector_extract(vector64('[-0.000001,1e-100,1e100,-1e10,1.5]'))  | [-1e-06,1e-100,1e+100,-1e+10,1.5]
-            hex(vector1bit('[-0.000001,1e-100,1e100,-1e10,1e-10,0,1.5]'))   | 540903
-            hex(vector1bit(vector64('[-1,1e-100,1e100,-1e10,1e-10,0,1]')))  | 560903
-            hex(vector1bit('[-20,-35.44,1,1.5,2,3,10,100,105,110]'))        | FC03001603
-            vector_extract(vector1bit('[-0.000001,1e-100,1e100]'))          | [-1,-1,1]
-            hex(vector16('[-20,-35.44,1,1.5,2,3,10,100,105,110]'))          | 00CD6ED0003C003E00400042004940569056E05605
-            vector_extract(vector16('[-0.000001,1e-100,1e100,-1e10,1.5]'))  | [-1.01328e-06,0,Inf,-Inf,1.5]
-            hex(vectorb16('[-20,-35.44,1,1.5,2,3]'))                        | A0C10DC2803FC03F0040404006
-            vector_extract(vectorb16('[-0.000001,-1e10,1e-10]'))            | [-9.98378e-07,-9.99922e+09,9.95897e-11]
-            hex(vector8('[-20,-35.44,1,1.5,2,3,10,100,105,110]'))           | 1B004041424350EDF6FF0000A702123F8FC20DC2000204
-            vector_extract(vector8('[-20,-35.44,1,1.5,2,3,10,100,105,110]')) | [-20.0405,-35.44,1.06259,1.63295,2.2033,2.77365,10.1882,99.7337,104.867,110]
-            hex(vector8(vector1bit('[-2,-3,1,1,2,3,1,1,1,1]')))             | 0000FFFFFFFFFFFFFFFF00008180003C000080BF000204
+            hex(vector32(vector64('[3e-7,-2e-60,-4e70,6e12,0.375]')))       | B00FA13400000080000080FF7C9FAE540000C03E
+            vector_extract(vector64('[3e-7,-2e-60,-4e70,6e12,0.375]'))      | [3e-07,-2e-60,-4e+70,6e+12,0.375]
+            hex(vector1bit('[3e-7,2e-60,-4e70,6e12,0]'))                    | 090B03
+            hex(vector1bit(vector64('[3e-7,2e-60,-4e70,6e12,0]')))          | 0B0B03
+            hex(vector1bit('[-7.25,12.6,0,3.3,48,-0.4,19.9,91,2,64.5,33]')) | DA07001503
+            vector_extract(vector1bit('[9,2e-60,-3e-7,4e70]'))              | [1,-1,-1,1]
+            hex(vector16('[-7.25,12.6,0,3.3,48,-0.4,19.9,91,2,64.5,33]'))   | 40C74D4A00009A42005266B6FA4CB05500400854205005
+            vector_extract(vector16('[3e-7,2e-60,-4e70,7e4,0.375]'))        | [2.98023e-07,0,-Inf,Inf,0.375]
+            hex(vectorb16('[4.5,-18,0.7,26,3.1,-9]'))                       | 904090C1333FD041464010C106
+            vector_extract(vectorb16('[3e-7,6e12,-0.7]'))                   | [2.99886e-07,5.97859e+12,-0.699219]
+            hex(vector8('[-7.25,12.6,0,3.3,48,-0.4,19.9,91,2,64.5,33]'))    | 0034131B8F1246FF18BA68004545C53E0000E8C0000104
+            vector_extract(vector8('[4.5,-18,0.7,26,3.1,-9]'))              | [4.43137,-18,0.635294,26,3.05098,-9.02745]
+            hex(vector8(vector1bit('[6,-1,-8,2]')))                         | FF0000FF8180003C000080BF000004
             """)
     void giveAndTakeTheFormatsOfLibsql(String expression, String wanted) throws SQLException {
         assertThat(first(expression)).isEqualTo(wanted);
@@ -80,18 +80,18 @@ class VectorFunctionsTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            vector_distance_cos('[1,1]', '[1,1]')                              | 0.0
-            vector_distance_cos('[1,1]', '[-1,-1]')                            | 2.0
-            vector_distance_cos('[1,2]', '[2,1]')                              | 0.200000002980232
-            vector_distance_cos(vector64('[1,2]'), vector64('[2,1]'))          | 0.200000002980232
-            vector_distance_cos(vector1bit('[10,-10]'), vector1bit('[-5,4]'))  | 2.0
-            vector_distance_cos(vector1bit('[10,-10]'), vector1bit('[20,4]'))  | 1.0
-            vector_distance_cos('[-21,-31,0,2,2.1,2.2,105]', '[-20,-30,0,1,1.1,1.2,100]')                       | 0.000117244853754528
-            vector_distance_cos(vector16('[-21,-31,0,2,2.1,2.2,105]'), vector16('[-20,-30,0,1,1.1,1.2,100]'))   | 0.000117182018584572
-            vector_distance_cos(vectorb16('[-21,-31,0,2,2.1,2.2,105]'), vectorb16('[-20,-30,0,1,1.1,1.2,100]')) | 0.000116735325718764
-            vector_distance_cos('[-20,-30,0,1,1.1,1.2,100]', '[-20,-30,0,1,1.1,1.2,10000]')                     | 0.0582110174000263
-            vector_distance_l2('[1,2,2,3,4,1,5]', '[2,3,1,-1,2,4,5]')                                           | 5.65685415267944
-            vector_distance_l2(vector8('[1,2,2,3,4,1,5]'), vector8('[2,3,1,-1,2,4,5]'))                         | 5.65413522720337
+            vector_distance_cos('[3,4]', '[6,8]')                            | 0
+            vector_distance_cos('[3,4]', '[-3,-4]')                          | 2
+            vector_distance_cos('[5,12]', '[12,5]')                          | 0.28994083404541016
+            vector_distance_cos(vector64('[5,12]'), vector64('[12,5]'))      | 0.28994083404541016
+            vector_distance_cos(vector1bit('[7,-2,3]'), vector1bit('[-1,6,-9]')) | 3
+            vector_distance_cos(vector1bit('[7,-2,3]'), vector1bit('[1,6,9]')) | 1
+            vector_distance_cos('[4.5,-18,0.7,26,3.1,-9]', '[5,-16.5,1.2,24,2.6,-11]') | 0.0038811545819044113
+            vector_distance_cos(vector16('[4.5,-18,0.7,26,3.1,-9]'), vector16('[5,-16.5,1.2,24,2.6,-11]')) | 0.003881041193380952
+            vector_distance_cos(vectorb16('[4.5,-18,0.7,26,3.1,-9]'), vectorb16('[5,-16.5,1.2,24,2.6,-11]')) | 0.0038792314007878304
+            vector_distance_cos('[4.5,-18,0.7,26,3.1,-9]', '[4.5,-18,0.7,26,3.1,-7500]') | 0.7259105443954468
+            vector_distance_l2('[4.5,-18,0.7,26,3.1,-9]', '[5,-16.5,1.2,24,2.6,-11]') | 3.316624879837036
+            vector_distance_l2(vector8('[4.5,-18,0.7,26,3.1,-9]'), vector8('[5,-16.5,1.2,24,2.6,-11]')) | 3.264753818511963
             """)
     void measureWhatLibsqlMeasures(String expression, double wanted) throws SQLException {
         assertThat((Double) first(expression)).isCloseTo(wanted, within(1e-15 * Math.max(1, wanted)));
@@ -101,8 +101,8 @@ class VectorFunctionsTests {
     @Test
     void measureAnglesOfVectorsWithOneByteANumber() throws SQLException {
         String expression =
-                "vector_distance_cos(vector8('[-21,-31,0,2,2.1,2.2,105]'), vector8('[-20,-30,0,1,1.1,1.2,100]'))";
-        assertThat((Double) first(expression)).isCloseTo(0.000111237335659098, within(1e-6));
+                "vector_distance_cos(vector8('[4.5,-18,0.7,26,3.1,-9]'), vector8('[5,-16.5,1.2,24,2.6,-11]'))";
+        assertThat((Double) first(expression)).isCloseTo(0.0036794275511056185, within(1e-6));
     }
 
     @Test
@@ -112,24 +112,24 @@ class VectorFunctionsTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            vector(1.2)                | vector: unexpected value type: got FLOAT, expected TEXT or BLOB
-            vector(10)                 | vector: unexpected value type: got INTEGER, expected TEXT or BLOB
-            vector(NULL)               | vector: unexpected value type: got NULL, expected TEXT or BLOB
-            vector('')                 | vector: must start with '['
-            vector('test')             | vector: must start with '['
-            vector('[1]]')             | vector: non-space symbols after closing ']' are forbidden
-            vector('[[1]')             | vector: invalid float at position 0: '[1'
-            vector('[1, 2, 1.1.1, 4]') | vector: invalid float at position 2: '1.1.1'
-            vector('[1,,2]')           | vector: invalid float at position 1: ''
-            vector('[1.2')             | vector: must end with ']'
-            vector('[')                | vector: must end with ']'
-            vector(x'0000000000')      | vector: unexpected binary type: 0
-            vector(x'00ff')            | vector: a blob of 2 bytes can't be a float32 vector
-            vector(x'03')              | vector: a blob of 1 bytes can't be a float1bit vector
-            vector(x'0000000004')      | vector: a blob of 5 bytes can't be a float8 vector
-            vector_distance_cos('[1,2,3]', '[1,2]')                        | vector_distance: vectors must have the same length: 3 != 2
-            vector_distance_cos(vector32('[1,2,3]'), vector64('[1,2,3]'))  | vector_distance: vectors must have the same type: 1 != 2
-            vector_distance_l2(vector1bit('[1,2]'), vector1bit('[2,3]'))   | vector_distance: l2 distance is not supported for float1bit vectors
+            vector(0.25)                                                 | vector: unexpected value type: got FLOAT, expected TEXT or BLOB
+            vector(42)                                                   | vector: unexpected value type: got INTEGER, expected TEXT or BLOB
+            vector(NULL)                                                 | vector: unexpected value type: got NULL, expected TEXT or BLOB
+            vector('')                                                   | vector: must start with '['
+            vector('north')                                              | vector: must start with '['
+            vector('[6,7] 8')                                            | vector: non-space symbols after closing ']' are forbidden
+            vector('[[6,7]')                                             | vector: invalid float at position 0: '[6'
+            vector('[6, 7, 8-9, 10]')                                    | vector: invalid float at position 2: '8-9'
+            vector('[6,,7]')                                             | vector: invalid float at position 1: ''
+            vector('[6.5')                                               | vector: must end with ']'
+            vector('[')                                                  | vector: must end with ']'
+            vector(x'0000803F00')                                        | vector: unexpected binary type: 0
+            vector_distance_cos('[6,7]', '[6,7,8,9]')                    | vector_distance: vectors must have the same length: 2 != 4
+            vector_distance_cos(vector32('[6,7]'), vector64('[6,7]'))    | vector_distance: vectors must have the same type: 1 != 2
+            vector_distance_l2(vector1bit('[6,7]'), vector1bit('[8,9]')) | vector_distance: l2 distance is not supported for float1bit vectors
+            vector(x'7f01')                                              | vector: a blob of 2 bytes can't be a float32 vector
+            vector(x'03')                                                | vector: a blob of 1 bytes can't be a float1bit vector
+            vector(x'0102030404')                                        | vector: a blob of 5 bytes can't be a float8 vector
             """)
     void complainAsLibsqlDoes(String expression, String message) {
         assertThatThrownBy(() -> first(expression)).hasMessageContaining("(" + message + ")");
