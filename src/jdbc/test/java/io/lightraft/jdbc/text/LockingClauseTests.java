@@ -2,33 +2,28 @@ package io.lightraft.jdbc.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.LockingExamples.Example;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests which queries the driver takes for locking reads. */
+/** FOR UPDATE is taken out of a statement, and nothing that SQLite understands is mistaken for it. */
 class LockingClauseTests {
 
-    private static final String QUERY = "SELECT * FROM t ";
-
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "FOR UPDATE",
-                "for\nshare;",
-                "FOR NO KEY UPDATE NOWAIT",
-                "FOR KEY SHARE -- why",
-                "FOR UPDATE OF t, main.\"other table\" SKIP LOCKED"
-            })
-    void findsTheClauseAtTheEndOfAQuery(String clause) {
-        assertThat(SqlKind.of(QUERY + clause)).isEqualTo(SqlKind.LOCKING_READ);
-        assertThat(LockingClause.removeFrom(QUERY + clause)).isEqualTo(QUERY);
+    @MethodSource("io.lightraft.LockingExamples#all")
+    void readsTheClauseAsTheServerDoes(Example example) {
+        assertThat(LockingClause.removeFrom(example.sql())).isEqualTo(example.rest());
+        assertThat(LockingClause.isIn(example.sql())).isEqualTo(!example.lock().equals("NONE"));
+        assertThat(LockingClause.isNoWait(example.sql()))
+                .isEqualTo(example.lock().equals("NOWAIT"));
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"WHERE v = 'for update'", "-- FOR UPDATE", "AS for", "ORDER BY format", "FOR UPDATE LIMIT 1"})
-    void leavesOtherQueriesAlone(String end) {
-        assertThat(SqlKind.of(QUERY + end)).isEqualTo(SqlKind.READ);
-        assertThat(LockingClause.removeFrom(QUERY + end)).isEqualTo(QUERY + end);
+    @Test
+    void aQueryWithTheClauseIsALockingRead() {
+        assertThat(SqlKind.of("SELECT * FROM t FOR UPDATE LIMIT 1")).isEqualTo(SqlKind.LOCKING_READ);
+        assertThat(SqlKind.of("SELECT * FROM t FOR SHARE;")).isEqualTo(SqlKind.LOCKING_READ);
+        assertThat(SqlKind.of("SELECT * FROM t AS for")).isEqualTo(SqlKind.READ);
+        assertThat(SqlKind.of("INSERT INTO u SELECT * FROM t FOR SHARE")).isEqualTo(SqlKind.WRITE);
     }
 }
