@@ -3,7 +3,8 @@ package io.lightraft.jdbc.liquibase;
 import static io.lightraft.jdbc.liquibase.TableRebuild.quote;
 
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
-import io.lightraft.jdbc.liquibase.TableDefinition.Constraint;
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.CreateTable.Constraint;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -190,7 +191,7 @@ public final class AlterGenerator extends LightraftGenerator {
                 String create = TableRebuild.query(database, "SELECT sql FROM sqlite_schema WHERE name = ?", index)
                         .get(0);
                 String body = create.substring(create.indexOf('('));
-                if (columns.stream().anyMatch(column -> TableDefinition.mentions(body, column))) {
+                if (columns.stream().anyMatch(column -> CreateTable.mentions(body, column))) {
                     sql.add("DROP INDEX " + quote(index));
                 }
             }

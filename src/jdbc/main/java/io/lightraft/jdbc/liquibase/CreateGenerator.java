@@ -3,7 +3,7 @@ package io.lightraft.jdbc.liquibase;
 import static io.lightraft.jdbc.liquibase.TableRebuild.quote;
 
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
-import io.lightraft.jdbc.liquibase.TableDefinition.Constraint;
+import io.lightraft.jdbc.text.CreateTable.Constraint;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.metadata;
 
-import io.lightraft.jdbc.text.SqlScanner;
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.CreateTable.Constraint;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,43 +30,24 @@ final class KeyNames {
      * @param createTable the CREATE TABLE statement, or null for a table that SQLite created itself
      */
     KeyNames(@Nullable String createTable) {
-        SqlScanner scanner = new SqlScanner(createTable == null ? "" : createTable);
-        String name = null;
-        String before = "";
-        int depth = 0;
-        while (scanner.next()) {
-            String word = scanner.word();
-            depth += word.equals("(") ? 1 : word.equals(")") ? -1 : 0;
-            // At any depth, for PRIMARY KEY(id AUTOINCREMENT). SQLite doesn't allow the word as a name.
-            autoIncrement |= word.equals("AUTOINCREMENT");
-            if (depth == 1) {
-                name = read(scanner, word, before, name);
-            }
-            before = word;
+        CreateTable table = createTable == null ? null : CreateTable.parse(createTable);
+        if (table != null) {
+            table.allConstraints().forEach(this::read);
         }
     }
 
-    /** Processes one token. Returns the name of the upcoming constraint, or null if it has none so far. */
-    private @Nullable String read(SqlScanner scanner, String word, String before, @Nullable String name) {
-        if (before.equals("CONSTRAINT")) {
-            return scanner.name();
+    private void read(Constraint constraint) {
+        String name = constraint.name().isEmpty() ? null : constraint.name();
+        if (constraint.kind().equals("PRIMARY")) {
+            primaryKey = name;
+            autoIncrement = constraint.isAutoincrement();
+        } else if (constraint.isForeignKey()) {
+            foreignKeys.add(new ForeignKey(name, false));
         }
-        switch (word) {
-            case "REFERENCES" -> foreignKeys.add(new ForeignKey(name, false));
-            case "PRIMARY" -> primaryKey = name;
-            case "DEFERRABLE" -> {
-                // DEFERRED alone proves nothing: unlike DEFERRABLE, SQLite allows it as a name.
-                int last = foreignKeys.size() - 1;
-                if (last >= 0 && !before.equals("NOT") && scanner.isFollowedBy("INITIALLY", "DEFERRED")) {
-                    foreignKeys.set(last, new ForeignKey(foreignKeys.get(last).name(), true));
-                }
-            }
-            case ",", "NOT", "NULL", "UNIQUE", "CHECK", "DEFAULT", "COLLATE", "GENERATED" -> {}
-            default -> {
-                return name;
-            }
+        int last = foreignKeys.size() - 1;
+        if (last >= 0 && constraint.defers()) {
+            foreignKeys.set(last, new ForeignKey(foreignKeys.get(last).name(), true));
         }
-        return null;
     }
 
     @Nullable

@@ -1,9 +1,10 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.text.CreateTable.Column;
+import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.Tokens.Range;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,16 +13,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IdentityColumns {
 
-    private static final String[] CONSTRAINTS = {
-        "CONSTRAINT", "PRIMARY", "NOT", "NULL", "UNIQUE", "CHECK", "DEFAULT", "COLLATE", "REFERENCES", "GENERATED", "AS"
-    };
-
+    private final CreateTable table;
     private final Tokens tokens;
-    private final List<Range> definitions;
 
-    private IdentityColumns(Tokens tokens, int open) {
-        this.tokens = tokens;
-        definitions = tokens.split(open, ",");
+    private IdentityColumns(CreateTable table) {
+        this.table = table;
+        tokens = table.tokens;
     }
 
     /**
@@ -30,23 +27,19 @@ public final class IdentityColumns {
      * @throws SQLException if SQLite can't generate the column's values
      */
     public static String translate(String statement) throws SQLException {
-        SqlScanner scanner = new SqlScanner(statement);
-        if (!scanner.next() || !scanner.word().equals("CREATE")) {
+        CreateTable table = CreateTable.parse(statement);
+        if (table == null || !table.hasRowid()) {
             return statement;
         }
-        Tokens tokens = new Tokens(statement);
-        int open = tokens.find(0, tokens.size(), "(", "AS");
-        boolean isTable = tokens.is(tokens.is(1, "TEMP", "TEMPORARY") ? 2 : 1, "TABLE") && tokens.is(open, "(");
-        if (isTable && tokens.find(open, tokens.size(), "WITHOUT") < 0) {
-            IdentityColumns table = new IdentityColumns(tokens, open);
-            for (Range definition : table.definitions) {
-                table.translate(definition);
-            }
+        IdentityColumns translation = new IdentityColumns(table);
+        for (Column column : table.columns()) {
+            translation.translate(column);
         }
-        return tokens.output();
+        return table.tokens.output();
     }
 
-    private void translate(Range column) throws SQLException {
+    private void translate(Column definition) throws SQLException {
+        Range column = definition.range;
         Range marker = marker(column);
         if (marker == null) {
             return;
@@ -65,9 +58,8 @@ public final class IdentityColumns {
                 throw refused(name, "only a start and an increment of 1 are supported");
             }
         }
-        int constraint = tokens.find(column.first() + 1, column.last() + 1, CONSTRAINTS);
         tokens.replace(marker.first(), marker.last(), "");
-        tokens.replace(column.first() + 1, constraint < 0 ? column.last() : constraint - 1, "");
+        tokens.replace(definition.typeRange.first(), definition.typeRange.last(), "");
         tokens.append(column.first(), " INTEGER");
         if (!tokens.is(endOfKey + 1, "AUTOINCREMENT")) {
             tokens.append(endOfKey, " AUTOINCREMENT");
@@ -88,7 +80,7 @@ public final class IdentityColumns {
     /** Returns the words that make a column an identity column, or null. */
     private @Nullable Range marker(Range column) {
         int type = column.first() + 1;
-        if (tokens.is(column.first(), CONSTRAINTS) || type > column.last()) {
+        if (type > column.last()) {
             return null;
         } else if (tokens.is(type, "SERIAL", "BIGSERIAL", "SMALLSERIAL", "SERIAL4", "SERIAL8")) {
             return new Range(type, type);
@@ -108,9 +100,9 @@ public final class IdentityColumns {
             int end = tokens.is(primary + 2, "ASC", "DESC") ? primary + 2 : primary + 1;
             return tokens.is(end + 1, "ON") ? end + 3 : end;
         }
-        for (Range definition : definitions) {
-            int open = tokens.find(definition.first(), definition.last(), "PRIMARY") + 2;
-            if (open > definition.first()
+        for (Constraint constraint : table.constraints()) {
+            int open = constraint.kindAt() + 2;
+            if (constraint.kind().equals("PRIMARY")
                     && tokens.is(open, "(")
                     && tokens.split(open, ",").size() == 1
                     && tokens.name(open + 1).equalsIgnoreCase(tokens.name(column.first()))) {

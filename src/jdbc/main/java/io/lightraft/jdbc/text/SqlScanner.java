@@ -40,18 +40,6 @@ public final class SqlScanner {
         return false;
     }
 
-    /** Whether the next tokens are these words. Does not move. */
-    public boolean isFollowedBy(String... words) {
-        SqlScanner ahead = new SqlScanner(sql);
-        ahead.end = end;
-        for (String word : words) {
-            if (!ahead.next() || !ahead.word().equals(word)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /** Splits SQL into statements, without their semicolons. The statements in a trigger's body stay in the trigger. */
     public static List<String> statements(String sql) {
         List<String> statements = new ArrayList<>();

@@ -23,6 +23,7 @@ final class Tokens {
         String output = "";
         String suffix = "";
         boolean edited;
+        int start;
         int end;
         int parameter;
         int parent;
@@ -54,6 +55,7 @@ final class Tokens {
             token.word = scanner.word();
             token.name = scanner.name();
             token.spaceBefore = space;
+            token.start = scanner.end() - text.length();
             token.end = scanner.end();
             token.parameter = scanner.isParameter() ? number(text) : 0;
             token.output = token.parameter == 0 ? text : "?" + token.parameter;
@@ -110,6 +112,11 @@ final class Tokens {
     /** Returns the position in the original SQL just after the token. */
     int end(int index) {
         return get(index).end;
+    }
+
+    /** Returns tokens as they were written, with the comments between them; "" if the range is empty. */
+    String source(Range range) {
+        return range.first > range.last ? "" : sql.substring(get(range.first).start, end(range.last));
     }
 
     /** Returns the number of the parameter, from 1, or 0 if the token is none. */
