@@ -42,7 +42,7 @@ final class BackupWatch {
     private final BackupOrigin origin;
 
     /** Limits the copies if each of them is lost again, as when the node that makes them has another key. */
-    private final Backoff repairs = new Backoff(INTERVAL, Duration.ofHours(1));
+    private final RetrySchedule repairs = new RetrySchedule(INTERVAL, Duration.ofHours(1));
 
     private Pause untilCheck = Pause.NONE;
     private Pause untilListing = Pause.NONE;

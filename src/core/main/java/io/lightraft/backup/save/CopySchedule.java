@@ -21,8 +21,8 @@ final class CopySchedule {
      */
     record NewestCopy(long index, Instant madeAt, BackupOrigin origin) {}
 
-    private final Backoff copying = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1));
-    private final Backoff proving = new Backoff(Duration.ofMinutes(10), Duration.ofDays(1));
+    private final RetrySchedule copying = new RetrySchedule(Duration.ofMinutes(1), Duration.ofHours(1));
+    private final RetrySchedule proving = new RetrySchedule(Duration.ofMinutes(10), Duration.ofDays(1));
     private @Nullable NewestCopy newest;
     private boolean asked;
 

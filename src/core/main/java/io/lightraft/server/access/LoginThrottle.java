@@ -1,5 +1,7 @@
 package io.lightraft.server.access;
 
+import io.lightraft.common.Backoff;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class LoginThrottle {
 
     private static final int MAX_FREE_FAILURES = 5;
-    private static final int MAX_WAIT_SECONDS = 30;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
     private static final int MAX_KNOWN = 10_000;
 
     private record Failures(int count, long lastNanos) {
@@ -20,7 +22,7 @@ final class LoginThrottle {
         int waitSeconds() {
             int wait = count < MAX_FREE_FAILURES
                     ? 0
-                    : (int) Math.min(MAX_WAIT_SECONDS, 1L << Math.min(count - MAX_FREE_FAILURES, 10));
+                    : (int) BACKOFF.pauseAfter(count - MAX_FREE_FAILURES + 1).toSeconds();
             return wait - (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - lastNanos);
         }
     }
@@ -48,7 +50,8 @@ final class LoginThrottle {
     /** Counts a failed login. The count starts again after a long pause. */
     synchronized void failed(String address, String name) {
         Failures before = failures.remove(address + " " + name);
-        int recent = before != null && before.waitSeconds() > -2 * MAX_WAIT_SECONDS ? before.count() : 0;
+        int recent =
+                before != null && before.waitSeconds() > -2 * BACKOFF.longest().toSeconds() ? before.count() : 0;
         failures.put(address + " " + name, new Failures(recent + 1, System.nanoTime()));
     }
 }

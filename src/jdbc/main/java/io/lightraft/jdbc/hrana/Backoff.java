@@ -1,29 +1,20 @@
 package io.lightraft.jdbc.hrana;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
-/** Spaces out attempts at something optional. The pause doubles with each attempt, and starts over after a quiet time. */
-final class Backoff {
+/** Exponential backoff: the pause doubles with each failure in a row, up to a limit. */
+public record Backoff(Duration first, Duration longest) {
 
-    private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
-    private final long maxPauseNanos;
-    private long pauseNanos;
-    private long lastNanos;
-
-    Backoff(long maxPauseSeconds) {
-        maxPauseNanos = TimeUnit.SECONDS.toNanos(maxPauseSeconds);
+    public static Backoff ofMillis(long first, long longest) {
+        return new Backoff(Duration.ofMillis(first), Duration.ofMillis(longest));
     }
 
-    /** Whether an attempt may be made at this time. If so, it is counted. */
-    boolean tryAcquire(long nowNanos) {
-        long quietNanos = nowNanos - lastNanos;
-        if (pauseNanos > 0 && quietNanos < pauseNanos) {
-            return false;
+    /** Returns the pause after this many failures in a row, counted from 1. */
+    public Duration pauseAfter(int failures) {
+        Duration pause = first;
+        for (int i = 1; i < failures && pause.compareTo(longest) < 0; i++) {
+            pause = pause.multipliedBy(2);
         }
-        boolean startsOver = pauseNanos == 0 || quietNanos > 2 * maxPauseNanos;
-        pauseNanos = startsOver ? FIRST_PAUSE_NANOS : Math.min(2 * pauseNanos, maxPauseNanos);
-        lastNanos = nowNanos;
-        return true;
+        return pause.compareTo(longest) < 0 ? pause : longest;
     }
 }

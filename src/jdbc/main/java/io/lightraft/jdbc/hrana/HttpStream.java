@@ -40,7 +40,7 @@ final class HttpStream implements HranaStream {
     private @Nullable String portableBaton;
 
     /** Behind load balancers with several addresses a move gains nothing, and would be repeated for ever. */
-    private final Backoff moves = new Backoff(MAX_MOVE_PAUSE_SECONDS);
+    private final Throttle moves = new Throttle(MAX_MOVE_PAUSE_SECONDS);
 
     private boolean onOtherNode;
     private boolean loginChecked;

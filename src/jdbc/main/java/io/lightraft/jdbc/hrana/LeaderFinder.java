@@ -24,7 +24,7 @@ final class LeaderFinder {
     private record Silence(InetSocketAddress node, Deadline expiry) {}
 
     private final Nodes nodes;
-    private final Backoff searches = new Backoff(MAX_PAUSE_SECONDS);
+    private final Throttle searches = new Throttle(MAX_PAUSE_SECONDS);
     private boolean searching;
 
     /** The node that last said that it leads. */

@@ -22,8 +22,7 @@ final class Nodes {
 
     private static final long MISTRUST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private static final long FIRST_PAUSE_MILLIS = 20;
-    private static final long MAX_PAUSE_MILLIS = 500;
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
     private static final int SERVICE_UNAVAILABLE = 503;
 
     private static final Map<List<Host>, Nodes> CLUSTERS = new ConcurrentHashMap<>();
@@ -49,7 +48,7 @@ final class Nodes {
      */
     NodeSocket connect(ClusterAddress cluster, Call call) throws NodeException {
         Deadline deadline = Deadline.in(HranaStream.NO_LEADER_TIMEOUT_MILLIS).or(call.deadline());
-        for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+        for (int round = 1; ; round++) {
             boolean anybody = false;
             IOException last = null;
             for (InetSocketAddress node : inOrder()) {
@@ -72,7 +71,7 @@ final class Nodes {
                                 + (last == null ? "no host name could be resolved" : Advice.on(last)),
                         last);
             }
-            pause(Math.min(pause, deadline.remainingMillis()));
+            pause(Math.min(BACKOFF.pauseAfter(round).toMillis(), deadline.remainingMillis()));
         }
     }
 

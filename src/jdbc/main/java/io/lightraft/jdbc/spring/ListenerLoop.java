@@ -6,6 +6,7 @@ import io.lightraft.jdbc.changes.ChangeReader;
 import io.lightraft.jdbc.changes.Changes;
 import io.lightraft.jdbc.changes.PositionLostException;
 import io.lightraft.jdbc.changes.PositionMovedException;
+import io.lightraft.jdbc.hrana.Backoff;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -162,7 +163,9 @@ final class ListenerLoop {
 
     private long failed(String what, Throwable cause, long maxPauseMillis) {
         failures++;
-        long pause = Math.min(maxPauseMillis, FIRST_PAUSE_MILLIS << Math.min(failures - 1, Short.SIZE));
+        long pause = Backoff.ofMillis(FIRST_PAUSE_MILLIS, maxPauseMillis)
+                .pauseAfter(failures)
+                .toMillis();
         problem = failures < FAILURES_UNTIL_DOWN ? null : what + ", " + failures + " times: " + cause;
         if (Integer.bitCount(failures) == 1 || pause == MAX_PAUSE_MILLIS) {
             log.warn(method + " " + what + " (attempt " + failures + "); retrying in " + pause + " ms", cause);

@@ -2,6 +2,7 @@ package io.lightraft.cli.changes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lightraft.common.Backoff;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,9 +25,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class Follower {
 
     private static final int MAX_BATCH_CHARS = 1 << 20;
-    private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long MAX_NODE_PAUSE_MILLIS = 2_000;
-    private static final long MAX_SINK_PAUSE_MILLIS = 30_000;
+    private static final Backoff NODE_BACKOFF = Backoff.ofMillis(100, 2_000);
+    private static final Backoff SINK_BACKOFF = Backoff.ofMillis(100, 30_000);
 
     interface Sink {
 
@@ -95,23 +95,19 @@ final class Follower {
             } catch (Refusal e) {
                 throw e;
             } catch (SinkFailure e) {
-                pause = pause(sinkFailures++, MAX_SINK_PAUSE_MILLIS);
+                pause = SINK_BACKOFF.pauseAfter(++sinkFailures).toMillis();
                 errors.println(e.getMessage() + "; retrying in " + pause + " ms");
             } catch (IOException e) {
                 if (isStopped() || Thread.interrupted()) {
                     return;
                 }
-                pause = pause(nodeFailures++, MAX_NODE_PAUSE_MILLIS);
+                pause = NODE_BACKOFF.pauseAfter(++nodeFailures).toMillis();
                 errors.println(
                         nodes + ": " + (e.getMessage() == null ? "connection lost" : e.getMessage()) + "; retrying");
                 connected = false;
                 nodes.failOver();
             }
         }
-    }
-
-    private static long pause(int failures, long most) {
-        return Math.min(most, FIRST_PAUSE_MILLIS << Math.min(failures, Short.SIZE));
     }
 
     /** Reads one response. A consumer's ends after a batch, so that it renews its claim however slow the sink is. */

@@ -1,5 +1,6 @@
 package io.lightraft.node.transport.stream;
 
+import io.lightraft.common.Backoff;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameCodec;
 import io.lightraft.node.transport.frame.FrameHandler;
@@ -30,7 +31,7 @@ final class StreamSender {
 
     private static final Logger log = LoggerFactory.getLogger(StreamSender.class);
     private static final int MIN_BACKOFF_MILLIS = 20;
-    private static final int MAX_BACKOFF_MILLIS = 100;
+    private static final Backoff BACKOFF = Backoff.ofMillis(MIN_BACKOFF_MILLIS, 100);
     private static final int REFUSED_BACKOFF_MILLIS = 1000;
     /** How many different reasons are logged: another program at the peer's port may give a new one each time. */
     private static final int MAX_REPORTED = 20;
@@ -280,7 +281,7 @@ final class StreamSender {
     private long backoffMillis(StreamFailure failure) {
         long longest = failure.refused()
                 ? REFUSED_BACKOFF_MILLIS
-                : Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS * (1L << Math.min(failures, 5)));
+                : BACKOFF.pauseAfter(failures + 1).toMillis();
         return ThreadLocalRandom.current().nextLong(Math.max(MIN_BACKOFF_MILLIS, longest / 2), longest + 1);
     }
 }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class BackoffTests {
+class ThrottleTests {
 
-    private final Backoff backoff = new Backoff(2);
+    private final Throttle throttle = new Throttle(2);
 
     @Test
     void doublesThePauseUpToTheMaximum() {
@@ -26,7 +26,7 @@ class BackoffTests {
     /** Tries once per millisecond, and returns the times at which an attempt was allowed. */
     private List<Long> attemptsBetween(long fromMillis, long toMillis) {
         return LongStream.range(fromMillis, toMillis)
-                .filter(millis -> backoff.tryAcquire(MILLISECONDS.toNanos(millis)))
+                .filter(millis -> throttle.tryAcquire(MILLISECONDS.toNanos(millis)))
                 .boxed()
                 .toList();
     }

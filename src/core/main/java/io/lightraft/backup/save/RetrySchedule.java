@@ -1,31 +1,29 @@
 package io.lightraft.backup.save;
 
+import io.lightraft.common.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 
 /** Schedules the retries of something that failed, with exponential backoff. */
-final class Backoff {
+final class RetrySchedule {
 
-    private final Duration first;
-    private final Duration longest;
-    private Duration pause = Duration.ZERO;
+    private final Backoff backoff;
+    private int failures;
     private Pause wait = Pause.NONE;
 
-    Backoff(Duration first, Duration longest) {
-        this.first = first;
-        this.longest = longest;
+    RetrySchedule(Duration first, Duration longest) {
+        backoff = new Backoff(first, longest);
     }
 
     /** Ends the backoff, after a success or to force an attempt now. */
     void reset() {
-        pause = Duration.ZERO;
+        failures = 0;
         wait = Pause.NONE;
     }
 
     /** Records a failure, and returns the time of the next attempt. */
     Instant failed(Instant now) {
-        pause = pause.isZero() ? first : pause.multipliedBy(2);
-        pause = pause.compareTo(longest) > 0 ? longest : pause;
+        Duration pause = backoff.pauseAfter(++failures);
         wait = new Pause(now, pause);
         return now.plus(pause);
     }
