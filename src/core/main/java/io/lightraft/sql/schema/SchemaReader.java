@@ -114,8 +114,8 @@ public final class SchemaReader {
 
     private UniqueIndex uniqueIndex(String name, boolean primary, List<TableColumn> columns) throws SQLException {
         SchemaObject index = find(name);
-        boolean isImplied = index == null || index.sql().isEmpty();
-        SchemaText.Index written = isImplied ? SchemaText.Index.NONE : SchemaText.index(index.sql());
+        String definition = index == null ? "" : index.sql();
+        SchemaText.Index written = definition.isEmpty() ? SchemaText.Index.NONE : SchemaText.index(definition);
         List<UniqueIndex.Term> terms = new ArrayList<>();
         for (List<@Nullable Object> row : pragma("index_xinfo", name)) { // seqno, cid, name, desc, coll, key
             if (number(row, 5) != 0) {
