@@ -164,7 +164,7 @@ class ArchitectureTests {
                 .layer("activity")
                 .definedBy(ROOT + "sql.activity")
                 .layer("sessions")
-                .definedBy(ROOT + "sql", ROOT + "sql.api", ROOT + "sql.stuck")
+                .definedBy(ROOT + "sql", ROOT + "sql.api")
                 .whereLayer("command")
                 .mayNotAccessAnyLayer()
                 .whereLayer("text")
@@ -189,7 +189,7 @@ class ArchitectureTests {
                 .mayOnlyAccessLayers(
                         "command", "text", "function", "connection", "schema", "analysis", "guard", "table", "feed")
                 .whereLayer("watchdog")
-                .mayOnlyAccessLayers("command", "connection", "apply")
+                .mayOnlyAccessLayers("command", "connection", "guard", "apply")
                 .whereLayer("rowid")
                 .mayOnlyAccessLayers("command", "text", "connection", "schema", "analysis", "guard", "apply")
                 .whereLayer("transaction")

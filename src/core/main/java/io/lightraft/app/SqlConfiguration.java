@@ -17,6 +17,7 @@ import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.feed.read.Claims;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionServer;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -31,16 +32,25 @@ class SqlConfiguration {
     private static final int MAX_READERS = 32;
 
     @Bean
-    ReaderPool readers(SqliteStateMachine stateMachine) {
-        return new ReaderPool(stateMachine, MAX_READERS);
+    Watchdog watchdog(SqliteStateMachine stateMachine) {
+        return new Watchdog(stateMachine);
+    }
+
+    @Bean
+    ReaderPool readers(SqliteStateMachine stateMachine, Watchdog watchdog) {
+        return new ReaderPool(stateMachine, watchdog, MAX_READERS);
     }
 
     @Bean
     TransactionServer transactionServer(
-            ClusterConfig cluster, Replica<List<StatementResult>> replica, SqliteStateMachine stateMachine) {
+            ClusterConfig cluster,
+            Replica<List<StatementResult>> replica,
+            SqliteStateMachine stateMachine,
+            Watchdog watchdog) {
         return new TransactionServer(
                 replica,
                 stateMachine,
+                watchdog,
                 cluster.limits().transactions(),
                 cluster.driver().minFreeBytes());
     }

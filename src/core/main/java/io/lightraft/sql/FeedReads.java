@@ -154,10 +154,10 @@ final class FeedReads implements FeedDatabase {
             try {
                 return query.run(reader.connection);
             } catch (SQLException e) {
-                if (reader.isWorking()) {
+                if (!reader.lease.isOver()) {
                     throw e;
                 }
-                throw new Interrupted(reader.whyEnded());
+                throw new Interrupted(reader.lease.whyEnded());
             }
         });
     }

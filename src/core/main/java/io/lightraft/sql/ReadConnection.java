@@ -1,6 +1,5 @@
 package io.lightraft.sql;
 
-import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.apply.SqliteStateMachine;
@@ -13,6 +12,7 @@ import io.lightraft.sql.connection.CachedStatement;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.ConnectionSettings;
 import io.lightraft.sql.connection.Cursor;
+import io.lightraft.sql.connection.PageCache;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.connection.Prepared;
 import io.lightraft.sql.connection.SqliteConnections;
@@ -21,13 +21,13 @@ import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.function.DateFunctions;
 import io.lightraft.sql.function.OverridingFunction;
 import io.lightraft.sql.guard.LongTexts;
-import io.lightraft.sql.guard.QueryMemory;
-import io.lightraft.sql.stuck.QueryGuard;
-import io.lightraft.sql.stuck.StuckReaders;
+import io.lightraft.sql.text.QueryCost;
+import io.lightraft.sql.watchdog.LengthLimit;
+import io.lightraft.sql.watchdog.StatementWatch;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
@@ -36,12 +36,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /**
  * A read-only connection. Between {@link #begin} and {@link #end} all its statements see one snapshot of the file, and
- * the session's own last_insert_rowid() and changes(). Used by one thread at a time; {@link #expire} may come from any.
+ * the session's own last_insert_rowid() and changes(). Used by one thread at a time, except for its lease.
  */
-final class ReadConnection extends ProgressHandler implements StuckReaders.Reader {
+final class ReadConnection extends ProgressHandler {
 
     static final String WRITE_REFUSED = "attempt to change database via query operation";
 
@@ -58,15 +60,17 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
     /** A query that makes SQLite notice a schema change. Merely preparing a statement, as for EXPLAIN, doesn't. */
     private static final String READ_SCHEMA = "SELECT 1 FROM sqlite_schema LIMIT 0";
 
-    /** How long after its deadline a query in the background is given up. */
-    private static final Duration INTERRUPT_TIME = Duration.ofMillis(200);
+    private static final String TOO_MANY_STUCK =
+            "busy: too many full-text or json_patch queries are stuck on this node and can't be interrupted."
+                    + " Retry later, or on another node.";
 
     private final SqliteStateMachine machine;
-    private final StuckReaders stuck;
+    private final Watchdog watchdog;
     /** Which version of the database file this is; see {@link ReaderPool#resume}. */
     final int fileNumber;
 
     final SQLiteConnection connection;
+    final ReaderLease lease;
     /** The limits that the connection was opened with. */
     final ClusterLimits limits;
 
@@ -74,26 +78,22 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
     private final StatementCache statements;
     private final DateFunctions dates;
     private final LongTexts texts;
-    private final QueryGuard guard;
-    private volatile String whyEnded = QueryGuard.TIMED_OUT;
-    /** Since when the reader has waited for its client to take a row or send a statement; 0 if it isn't waiting. */
-    private volatile long rowSentNanos;
+    private final StatementWatch watch;
+    private final PageCache cache;
 
     /** How many rows of the current statement were sent. */
     private long rowsSent;
 
-    private volatile Deadline deadline = Deadline.in(Duration.ZERO);
     private @Nullable Session session;
     private Settings ofSession = Settings.NONE;
 
-    /** The native memory of the process when the watchdog first saw the current request. */
-    private volatile long memoryAtStart = QueryMemory.UNKNOWN;
-
     /** @param checks whether it is for integrity checks; see {@link SqliteConnections#openChecker} */
-    ReadConnection(SqliteStateMachine machine, int fileNumber, StuckReaders stuck, boolean checks) throws SQLException {
+    ReadConnection(SqliteStateMachine machine, int fileNumber, Watchdog watchdog, PageCache cache, boolean checks)
+            throws SQLException {
         this.machine = machine;
         this.fileNumber = fileNumber;
-        this.stuck = stuck;
+        this.watchdog = watchdog;
+        this.cache = cache;
         limits = machine.limits();
         machine.openingLock().lock();
         try {
@@ -103,11 +103,10 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
         } finally {
             machine.openingLock().unlock();
         }
-        guard = new QueryGuard(connection, limits, stuck);
         settings = new ConnectionSettings(connection);
         statements = new StatementCache(connection);
         try {
-            setHandler(connection, OPCODES, this);
+            cache.applyTo(connection);
             sessionFunction("last_insert_rowid", Session::lastInsertRowid);
             sessionFunction("changes", Session::rowsAffected);
             dates = DateFunctions.ofReader(connection);
@@ -117,6 +116,9 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
             connection.close();
             throw e;
         }
+        watch = watchdog.watch(connection);
+        lease = new ReaderLease(watch);
+        setHandler(connection, OPCODES, this);
     }
 
     private void sessionFunction(String name, ToLongFunction<Session> value) throws SQLException {
@@ -124,96 +126,14 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
                 connection, name, 0, 0, arguments -> session == null ? 0 : value.applyAsLong(session));
     }
 
-    /** Interrupts the running statement once the deadline has passed. */
+    /** Interrupts the running statement once its lease is over, sooner than the watchdog would. */
     @Override
     protected int progress() {
-        return isOverdue() ? 1 : 0;
+        return lease.isOver() ? 1 : 0;
     }
 
-    private boolean isOverdue() {
-        return isAbandoned() || deadline.hasPassed();
-    }
-
-    /**
-     * Interrupts SQLite if the deadline has passed. The progress handler alone is too slow when instructions work on
-     * long values. Must not be called while the connection is being closed.
-     */
-    void enforceDeadline() {
-        if (isOverdue()) {
-            SqliteConnections.interrupt(connection);
-        }
-    }
-
-    /** Whether the reader is within its time, and not waiting for its client. */
-    boolean isWorking() {
-        return rowSentNanos == 0 && !isOverdue();
-    }
-
-    /** Returns how much the process has grown since this was first called for the current request. */
-    long memoryGrowth(long nativeBytes) {
-        long start = memoryAtStart;
-        if (start == QueryMemory.UNKNOWN) {
-            memoryAtStart = nativeBytes;
-            return 0;
-        }
-        return nativeBytes - start;
-    }
-
-    /** Tells the reader the {@linkplain ReaderPool#generation generation} of the schema that it is about to read. */
-    void useSchema(int generation) {
-        guard.costs.useSchema(generation);
-    }
-
-    /** Sets how long the statements may run, counted from now. */
-    void setWorkLimit(Duration work) {
-        rowSentNanos = 0;
-        memoryAtStart = QueryMemory.UNKNOWN;
-        whyEnded = QueryGuard.TIMED_OUT;
-        deadline = Deadline.in(work);
-    }
-
-    /**
-     * Marks the reader as idle until its session's next statement. It may stay idle for the given time, or less if
-     * others are waiting for a reader.
-     */
-    void markIdle(Duration idle) {
-        whyEnded = isAbandoned()
-                ? "its last query could not be interrupted"
-                : "it was idle for more than " + idle.toMillis() + " ms";
-        rowSentNanos = System.nanoTime();
-        deadline = Deadline.in(idle);
-    }
-
-    String whyEnded() {
-        return whyEnded;
-    }
-
-    /** Interrupts the running statement. All further ones fail with a timeout until {@link #end}. */
-    void expire() {
-        interrupt(QueryGuard.TIMED_OUT);
-    }
-
-    /** Interrupts the running statement. It and all further ones fail with the given reason until {@link #end}. */
-    void interrupt(String reason) {
-        if (!deadline.hasPassed()) { // otherwise repeated calls would keep it from ever counting as stuck
-            whyEnded = reason;
-            deadline = Deadline.in(Duration.ZERO);
-        }
-    }
-
-    /** Whether the reader has been waiting for its client for longer than the given time. */
-    boolean isUnreadFor(Duration time) {
-        long since = rowSentNanos;
-        return since != 0 && System.nanoTime() - since > time.toNanos();
-    }
-
-    /** Whether the deadline passed more than {@code timeout} ago, long enough for the reader's user to notice. */
-    boolean isStuck(Duration timeout) {
-        return isAbandoned() || new Deadline(deadline.nanoTime() + timeout.toNanos()).hasPassed();
-    }
-
-    boolean isAbandoned() {
-        return guard.isAbandoned();
+    boolean hasLargeCache() {
+        return cache == PageCache.LARGE;
     }
 
     /** Begins a read transaction for a session. The first statement that follows takes the snapshot. */
@@ -253,11 +173,12 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
     void read(Statement statement, ResultSink sink) throws IOException {
         try {
             checkTime();
-            guard.run(
-                    statement.sql(),
-                    rows -> stream(statement, rows),
-                    new WatchedSink(sink),
-                    () -> isStuck(INTERRUPT_TIME));
+            QueryCost cost = machine.analyzer().schema().cost(statement.sql());
+            if (cost.isOrdinary()) {
+                stream(statement, new WatchedSink(sink));
+            } else {
+                streamInBackground(statement, cost, new WatchedSink(sink));
+            }
         } catch (SQLException e) {
             fail(e, sink);
             return;
@@ -268,11 +189,41 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
             sink.failed(SqlErrors.NO_MEMORY, TOO_LARGE);
             return;
         }
-        rowSentNanos = System.nanoTime(); // some sinks buffer the rows until the end
+        watch.waitForClient(); // some sinks buffer the rows until the end
         try {
             sink.endOfRows();
         } finally {
-            rowSentNanos = 0;
+            watch.resume();
+        }
+    }
+
+    /** Runs a query that may ignore interrupts so that it can be given up, and so that all its values fit into memory. */
+    private void streamInBackground(Statement statement, QueryCost cost, ResultSink sink)
+            throws IOException, SQLException {
+        if (cost.slowCall() && watchdog.areTooManyStuck()) {
+            throw new SQLiteException(TOO_MANY_STUCK, SQLiteErrorCode.SQLITE_BUSY);
+        }
+        BackgroundQuery background = new BackgroundQuery();
+        try {
+            background.run(
+                    watchdog.background(),
+                    rows -> streamLimited(statement, cost, rows),
+                    sink,
+                    lease::isInterruptIgnored);
+        } finally {
+            if (!background.isFinished()) {
+                lease.abandon();
+            }
+        }
+    }
+
+    private void streamLimited(Statement statement, QueryCost cost, ResultSink sink) throws IOException, SQLException {
+        try (LengthLimit limit = new LengthLimit(connection, limits, cost.values())) {
+            try {
+                stream(statement, sink);
+            } catch (SQLException e) {
+                throw limit.explain(e);
+            }
         }
     }
 
@@ -292,22 +243,22 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
 
         @Override
         public void row(@Nullable Object[] values) throws IOException {
-            rowSentNanos = System.nanoTime();
+            watch.waitForClient();
             try {
                 client.row(values);
             } finally {
-                rowSentNanos = 0;
+                watch.resume();
             }
         }
     }
 
     private void fail(SQLException e, ResultSink sink) throws IOException {
-        if (isOverdue()) { // it was interrupted, or its connection was closed
+        if (lease.isOver()) { // it was interrupted, or its connection was closed
+            String why = lease.whyEnded();
+            boolean timedOut = why.equals(ReaderLease.TIMED_OUT);
             sink.failed(
                     SqlErrors.INTERRUPT,
-                    session == null || !whyEnded.equals(QueryGuard.TIMED_OUT)
-                            ? whyEnded
-                            : session.limits().explain(QueryGuard.TIMED_OUT));
+                    timedOut && session != null ? session.limits().explain(why) : why);
         } else if (SqlErrors.isPrimary(e, SqlErrors.READONLY)) {
             sink.failed(SqlErrors.code(e), WRITE_REFUSED);
         } else {
@@ -326,10 +277,9 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
 
     /** Runs an integrity check on a separate connection that, unlike a reader, knows the CHECK constraints. */
     private void check(Statement statement, ResultSink sink) throws IOException, SQLException {
-        ReadConnection checker = new ReadConnection(machine, fileNumber, stuck, true);
+        ReadConnection checker = new ReadConnection(machine, fileNumber, watchdog, PageCache.MEDIUM, true);
         try {
-            setHandler(checker.connection, OPCODES, this); // it shares this reader's deadline
-            checker.deadline = deadline;
+            setHandler(checker.connection, OPCODES, this); // it shares this reader's lease
             checker.settings.use(ofSession);
             checker.dates.use(System.currentTimeMillis());
             checker.stream(statement, sink, -1);
@@ -385,7 +335,9 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
                 }
                 long skip = known;
                 for (@Nullable Object[] row = cursor.next(); row != null; row = cursor.next()) {
-                    checkTime();
+                    if (watch.stopReason() != null) {
+                        throw new SQLException(lease.whyEnded());
+                    }
                     if (skip-- > 0) {
                         continue;
                     }
@@ -405,14 +357,26 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
     }
 
     private void checkTime() throws SQLException {
-        if (isOverdue()) {
-            throw new SQLException(QueryGuard.TIMED_OUT);
+        if (lease.isOver()) {
+            throw new SQLException(lease.whyEnded());
         }
     }
 
+    /** Closes the reader on another thread, because that waits for SQLite's current call, which may run for minutes. */
+    void discardInBackground(Runnable afterwards) {
+        watch.stopForClose();
+        watchdog.background().execute(() -> {
+            discard();
+            afterwards.run();
+        });
+    }
+
+    boolean isStuck() {
+        return watch.isStuck();
+    }
+
     /** Closes the reader for good. Waits for SQLite if a statement is running. */
-    @Override
-    public void discard() {
+    void discard() {
         try {
             close();
         } catch (SQLException e) {
@@ -421,7 +385,11 @@ final class ReadConnection extends ProgressHandler implements StuckReaders.Reade
     }
 
     private void close() throws SQLException {
-        connection.close();
-        dates.close();
+        try {
+            connection.close();
+            dates.close();
+        } finally {
+            watch.close();
+        }
     }
 }

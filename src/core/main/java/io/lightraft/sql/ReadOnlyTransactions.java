@@ -43,12 +43,10 @@ final class ReadOnlyTransactions {
     String run(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
         ReadConnection reader = open.reader == null ? borrowReader(call, open) : open.reader;
-        String whyEnded = reader.whyEnded();
-        reader.setWorkLimit(call.work());
-        if (!readers.isLent(reader)) {
-            return whyEnded;
+        if (!reader.lease.renew(call.work())) {
+            return reader.lease.whyEnded();
         }
-        session.setCanceller(reader::expire);
+        session.setCanceller(reader.lease::expire);
         try {
             for (ParsedStatement statement : step.statements()) {
                 Settings settings = session.settings(readers.limits().settings());
@@ -65,7 +63,7 @@ final class ReadOnlyTransactions {
             }
         } finally {
             session.setCanceller(null);
-            reader.markIdle(idle);
+            reader.lease.markIdle(idle);
         }
         return null;
     }

@@ -1,7 +1,5 @@
 package io.lightraft.sql;
 
-import io.lightraft.common.DaemonThreads;
-import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.analysis.StatementAnalyzer;
@@ -11,38 +9,36 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
+import io.lightraft.sql.connection.PageCache;
 import io.lightraft.sql.connection.SqliteConnections;
-import io.lightraft.sql.guard.QueryMemory;
-import io.lightraft.sql.stuck.StuckReaders;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 import org.springframework.dao.DataAccessException;
 
 /** A bounded number of connections that read the database file, opened as they are needed. Thread-safe. */
 public final class ReaderPool implements FileUser, TransactionFates, AutoCloseable {
 
-    /** How long after its deadline a reader is closed, even though it is still in use. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    /** How many readers have a large page cache. The heap's size stands for the memory of the machine. */
+    private static final long LARGE_CACHES = Math.max(2, Runtime.getRuntime().maxMemory() / (256L << 20));
 
-    /** How long a client may read nothing while others wait for its reader. */
-    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
+    /** How long to wait for readers that were taken away, until they are closed or count as stuck. */
+    private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(3);
 
     /** How long the log's clock is cached. An outdated value is safe: it only proves less. */
     private static final Duration CLOCK_LIFETIME = Duration.ofSeconds(30);
@@ -50,17 +46,23 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     /** How long the node's own queries may wait for a reader, and how long they may run. */
     private static final Duration INTERNAL_READ_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final int POLL_MILLIS = 50;
+    private static final int POLL_MILLIS = 10;
     private static final int CLOSE_TIMEOUT_SECONDS = 10;
 
     private final SqliteStateMachine machine;
     private final int size;
     private final Semaphore free;
-    private final Deque<ReadConnection> idle = new ArrayDeque<>();
-    private final Set<ReadConnection> busy = new HashSet<>();
-    private final StuckReaders stuck;
-    private final LongSupplier memory;
-    private final ScheduledThreadPoolExecutor clock;
+    private final Watchdog watchdog;
+
+    /** The readers that are idle or lent. It changes only when one is opened or closed. */
+    private final Set<ReadConnection> open = ConcurrentHashMap.newKeySet();
+    /** The readers that were taken from their users, and are not closed yet. */
+    private final Set<ReadConnection> closing = ConcurrentHashMap.newKeySet();
+    /** The idle readers, most recently used first. Those with a large cache are lent before the others. */
+    private final Deque<ReadConnection> idleLarge = new ConcurrentLinkedDeque<>();
+
+    private final Deque<ReadConnection> idleOthers = new ConcurrentLinkedDeque<>();
+    private final AtomicBoolean closed = new AtomicBoolean();
     /** How many permits {@link #suspend} has taken. */
     private int suspended;
 
@@ -79,21 +81,13 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
      * @param machine has the file open; close the pool before it
      * @param size how many reads may run at once
      */
-    public ReaderPool(SqliteStateMachine machine, int size) {
-        this(machine, size, QueryMemory::nativeBytes);
-    }
-
-    /** @param memory measures the native memory of the process */
-    ReaderPool(SqliteStateMachine machine, int size, LongSupplier memory) {
-        this.memory = memory;
+    public ReaderPool(SqliteStateMachine machine, Watchdog watchdog, int size) {
         this.machine = machine;
+        this.watchdog = watchdog;
         this.size = size;
-        stuck = new StuckReaders(machine.file());
         // Not fair: with a fair semaphore, every read under load would wait for another thread to wake up.
         free = new Semaphore(size);
-        clock = new ScheduledThreadPoolExecutor(
-                1, DaemonThreads.named("read-deadlines-" + machine.file().getFileName()));
-        RepeatedTask.start(clock, this::watch, POLL_MILLIS, POLL_MILLIS);
+        watchdog.afterEachCheck(this::takeAway);
         machine.addUser(this);
     }
 
@@ -109,11 +103,6 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     /** How many reads may run at once. */
     int size() {
         return size;
-    }
-
-    /** Returns how many queries are still running after their end, because SQLite can't interrupt them. */
-    public int stuckQueries() {
-        return stuck.count();
     }
 
     StatementAnalyzer analyzer() {
@@ -137,22 +126,15 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
      * @throws IOException if the action throws it
      */
     <T> T read(RequestContext call, Use<T> use) throws IOException {
-        acquire(call.deadline());
-        ReadConnection reader = null;
+        ReadConnection reader = borrow(call);
         try {
-            reader = lend(call.work());
-            call.session().setCanceller(reader::expire);
-            reader.begin(call.session(), call.session().settings(limits().settings()));
+            call.session().setCanceller(reader.lease::expire);
             return use.with(reader);
         } catch (SQLException e) {
             throw unreadable(e);
         } finally {
             call.session().setCanceller(null);
-            if (reader == null) {
-                free.release();
-            } else {
-                giveBack(reader);
-            }
+            giveBack(reader);
         }
     }
 
@@ -165,23 +147,23 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     ReadConnection borrow(RequestContext call) {
         acquire(call.deadline());
         ReadConnection reader = null;
+        boolean isLent = false;
         try {
-            reader = lend(call.work());
+            reader = idleOrNew();
             reader.begin(call.session(), call.session().settings(limits().settings()));
+            reader.lease.start(call.work());
+            isLent = true;
             return reader;
         } catch (SQLException e) {
-            if (reader == null) {
-                free.release();
-            } else {
-                giveBack(reader);
-            }
             throw unreadable(e);
+        } finally {
+            if (!isLent) {
+                if (reader != null) {
+                    discard(reader);
+                }
+                free.release();
+            }
         }
-    }
-
-    /** Whether the reader is still lent, that is, the pool has not taken it away. */
-    synchronized boolean isLent(ReadConnection reader) {
-        return busy.contains(reader);
     }
 
     private ReplicaException unreadable(SQLException e) {
@@ -261,87 +243,66 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         }
     }
 
-    private ReadConnection lend(Duration work) throws SQLException {
-        ReadConnection reader;
-        synchronized (this) {
-            reader = idle.pollFirst();
+    private ReadConnection idleOrNew() throws SQLException {
+        ReadConnection reader = idleLarge.pollFirst();
+        if (reader == null) {
+            reader = idleOthers.pollFirst();
         }
-        int fileNumber = fileReplacements.get();
-        if (reader != null && (reader.fileNumber != fileNumber || !reader.limits.equals(limits()))) {
-            reader.discard();
-            reader = null;
+        if (reader == null) {
+            return openReader();
         }
-        reader = reader != null ? reader : new ReadConnection(machine, fileNumber, stuck, false);
-        reader.useSchema(generation());
-        reader.setWorkLimit(work);
-        synchronized (this) {
-            busy.add(reader);
+        if (reader.fileNumber != fileReplacements.get() || !reader.limits.equals(limits())) {
+            discard(reader);
+            return openReader();
         }
         return reader;
     }
 
+    private synchronized ReadConnection openReader() throws SQLException {
+        long large = open.stream().filter(ReadConnection::hasLargeCache).count();
+        PageCache cache = large < LARGE_CACHES ? PageCache.LARGE : PageCache.MEDIUM;
+        ReadConnection reader = new ReadConnection(machine, fileReplacements.get(), watchdog, cache, false);
+        open.add(reader);
+        return reader;
+    }
+
     void giveBack(ReadConnection reader) {
-        synchronized (this) {
-            if (!busy.remove(reader)) {
-                return; // it was taken away
-            }
-            if (reader.isAbandoned()) {
-                reader.enforceDeadline();
-            }
+        if (!reader.lease.end()) {
+            return; // it was taken away
         }
-        if (reader.isAbandoned()) {
-            stuck.add(reader);
+        if (reader.lease.isAbandoned()) {
+            discardInBackground(reader);
         } else if (reader.end()) {
-            synchronized (this) {
-                idle.addFirst(reader);
-            }
+            (reader.hasLargeCache() ? idleLarge : idleOthers).addFirst(reader);
         } else {
-            reader.discard();
+            discard(reader);
         }
         free.release();
     }
 
-    private void watch() {
-        limitMemory();
-        takeAway();
-        stuck.report();
+    private void discard(ReadConnection reader) {
+        open.remove(reader);
+        reader.discard();
     }
 
-    /** Stops a query during which the process has grown too much: the newest one, if there are several. */
-    private void limitMemory() {
-        synchronized (this) {
-            if (busy.isEmpty()) {
-                return;
-            }
-        }
-        long nativeBytes = memory.getAsLong();
-        synchronized (this) {
-            long budget = QueryMemory.budget(limits(), busy.size());
-            busy.stream()
-                    .filter(reader -> reader.memoryGrowth(nativeBytes) > budget && reader.isWorking())
-                    .min(Comparator.comparingLong(reader -> reader.memoryGrowth(nativeBytes)))
-                    .ifPresent(reader -> reader.interrupt(QueryMemory.EXCEEDED));
-        }
+    private void discardInBackground(ReadConnection reader) {
+        open.remove(reader);
+        closing.add(reader);
+        reader.discardInBackground(() -> closing.remove(reader));
     }
 
     /**
-     * Takes readers away that don't end in time, because their clients don't read the results or SQLite ignores the
-     * interrupt. Others need these readers, and their snapshots keep the write-ahead log from being reset.
+     * Takes readers away that don't end in time. Others need these readers, and their snapshots keep the write-ahead
+     * log from being reset.
      */
     private void takeAway() {
-        List<ReadConnection> overdue;
-        synchronized (this) {
-            boolean wanted = free.hasQueuedThreads();
-            busy.stream()
-                    .filter(reader -> wanted && reader.isUnreadFor(CLIENT_TIMEOUT) && !reader.isStuck(Duration.ZERO))
-                    .forEach(reader -> reader.interrupt("interrupted: the client did not read this result for "
-                            + CLIENT_TIMEOUT.toSeconds() + " s, and other queries need its read connection"));
-            overdue = busy.stream().filter(reader -> reader.isStuck(TIMEOUT)).toList();
-            busy.forEach(ReadConnection::enforceDeadline);
-            overdue.forEach(busy::remove);
+        boolean wanted = free.hasQueuedThreads();
+        for (ReadConnection reader : open) {
+            if (reader.lease.takeAwayIfOverdue(wanted)) {
+                discardInBackground(reader);
+                free.release();
+            }
         }
-        overdue.forEach(stuck::add);
-        free.release(overdue.size());
     }
 
     /** Interrupts running reads and closes all connections. New reads wait, up to their deadlines. */
@@ -359,9 +320,8 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     /** Interrupts running reads and closes all connections. */
     @Override
     public void close() {
-        if (!clock.isShutdown()) {
+        if (closed.compareAndSet(false, true)) {
             closeAll("interrupted: this node is shutting down. Use another node.");
-            clock.shutdownNow();
         }
     }
 
@@ -374,21 +334,23 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
         int taken = 0;
         try {
             for (int i = 0; i < CLOSE_TIMEOUT_SECONDS && taken < size; i++) {
-                synchronized (this) {
-                    busy.forEach(reader -> reader.interrupt(reason));
-                }
+                open.forEach(reader -> reader.lease.interrupt(reason));
                 // Take the permits one by one: under steady load they are never all free at once.
                 while (taken < size && free.tryAcquire(1, TimeUnit.SECONDS)) {
                     taken++;
                 }
             }
-            stuck.awaitClosed();
+            Deadline deadline = Deadline.in(DISCARD_TIMEOUT);
+            while (!closing.stream().allMatch(ReadConnection::isStuck) && !deadline.hasPassed()) {
+                Thread.sleep(POLL_MILLIS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        synchronized (this) {
-            idle.forEach(ReadConnection::discard);
-            idle.clear();
+        for (Deque<ReadConnection> idle : List.of(idleLarge, idleOthers)) {
+            for (ReadConnection reader = idle.pollFirst(); reader != null; reader = idle.pollFirst()) {
+                discard(reader);
+            }
         }
         return taken;
     }

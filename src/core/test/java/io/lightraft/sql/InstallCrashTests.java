@@ -14,6 +14,7 @@ import io.lightraft.raft.api.SnapshotMetadata;
 import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class InstallCrashTests {
             Path directory = Path.of(args[0]);
             SqliteStateMachine state = state(directory, "follower");
             state.apply(List.of(new Log(OLD_INDEX - 1).entry("INSERT INTO t VALUES('old, in the -wal')")));
-            ReaderPool readers = new ReaderPool(state, 2);
+            ReaderPool readers = new ReaderPool(state, new Watchdog(state), 2);
             Duration soon = Duration.ofSeconds(10);
             readers.read(RequestContext.ofNode(soon, soon), reader -> null);
             DurableLog log = log(directory);

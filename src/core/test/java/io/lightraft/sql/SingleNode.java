@@ -15,6 +15,7 @@ import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionLimits;
 import io.lightraft.sql.transaction.TransactionServer;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class SingleNode implements Replicator<List<StatementResult>>, AutoCloseable {
 
     public final SqliteStateMachine machine;
+    public final Watchdog watchdog;
     final ReaderPool readers;
     public final TransactionServer transactions;
     public final Database database;
@@ -69,8 +71,9 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
         Path file = directory.resolve("data/lightraft-0.sqlite");
         machine = SqliteStateMachine.open(file, seed);
         log = new Log(machine.applied().index());
-        readers = new ReaderPool(machine, readerCount);
-        transactions = new TransactionServer(this, machine, limits, 0);
+        watchdog = new Watchdog(machine);
+        readers = new ReaderPool(machine, watchdog, readerCount);
+        transactions = new TransactionServer(this, machine, watchdog, limits, 0);
         database = new Database(
                 this,
                 readers,
@@ -170,6 +173,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     public void close() {
         transactions.close();
         readers.close();
+        watchdog.close();
         machine.close();
     }
 }

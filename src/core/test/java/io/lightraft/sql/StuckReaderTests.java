@@ -8,7 +8,8 @@ import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.guard.QueryMemory;
+import io.lightraft.sql.watchdog.MemoryBudget;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ class StuckReaderTests {
     @AfterEach
     void close() {
         release.countDown();
-        await().until(() -> node.readers.stuckQueries() == 0);
+        await().until(() -> node.watchdog.stuckCount() == 0);
         node.close();
     }
 
@@ -93,7 +94,7 @@ class StuckReaderTests {
         blockNextReader();
 
         assertThat(answer(sql, SHORT)).containsExactly("failed 9 query timeout");
-        await().until(() -> node.readers.stuckQueries() == 1);
+        await().until(() -> node.watchdog.stuckCount() == 1);
         assertThat(answer("SELECT a FROM t", LONG)).contains("row [old]");
     }
 
@@ -118,9 +119,9 @@ class StuckReaderTests {
         node.machine.replaceWith(rewritten);
         Log.run(node.machine, "INSERT INTO t VALUES('after')");
 
-        assertThat(node.readers.stuckQueries()).isOne();
+        assertThat(node.watchdog.stuckCount()).isOne();
         release.countDown();
-        await().until(() -> node.readers.stuckQueries() == 0);
+        await().until(() -> node.watchdog.stuckCount() == 0);
         assertThat(Path.of(node.machine.file() + "-wal")).isNotEmptyFile();
         assertThat(answer("SELECT group_concat(a) FROM t", LONG)).contains("row [old,before,after]");
         assertThat(answer("PRAGMA integrity_check", LONG)).contains("row [ok]");
@@ -132,24 +133,34 @@ class StuckReaderTests {
         Log.run(
                 node.machine,
                 "CREATE VIRTUAL TABLE f USING fts5(b)",
-                "INSERT INTO f VALUES(replace(hex(zeroblob(25000)), '00', 'w '))");
+                "INSERT INTO f VALUES(replace(hex(zeroblob(25000)), '00', 'w '))",
+                "CREATE VIEW hits AS SELECT snippet(f, 0, '[', ']', '', 10) AS hit FROM f('w')");
         answer("BEGIN", LONG);
 
-        assertThat(answer("SELECT snippet(f, 0, '[', ']', '', 10) FROM f('w')", SHORT))
+        assertThat(answer("SELECT hit FROM hits", SHORT))
                 .singleElement()
                 .asString()
                 .contains("timeout");
-        assertThat(node.transactions.stuckQueries()).isOne();
+        await().until(() -> node.watchdog.stuckCount() == 1);
         answer("ROLLBACK", LONG);
         Path rewritten = directory.resolve("rewritten");
         node.machine.rewriteTo(rewritten);
         node.machine.replaceWith(rewritten);
         Log.run(node.machine, "UPDATE t SET a = 'new'");
-        await().atMost(Duration.ofMinutes(2)).until(() -> node.transactions.stuckQueries() == 0);
+        await().atMost(Duration.ofMinutes(2)).until(() -> node.watchdog.stuckCount() == 0);
 
         assertThat(Path.of(node.machine.file() + "-wal")).isNotEmptyFile();
         answer("BEGIN", LONG);
         assertThat(answer("SELECT a FROM t", LONG)).contains("row [new]");
+    }
+
+    @Test
+    void knowsOfSlowCallsThatATriggerMakesThroughAView() {
+        assertThat(node.machine.analyzer().schema().hasSlowTriggers()).isFalse();
+
+        Log.run(node.machine, "CREATE TRIGGER patch AFTER INSERT ON t BEGIN SELECT p FROM outer_view; END");
+
+        assertThat(node.machine.analyzer().schema().hasSlowTriggers()).isTrue();
     }
 
     @Test
@@ -174,7 +185,7 @@ class StuckReaderTests {
         for (int i = 0; i < 4; i++) {
             assertThat(stuckQuery()).containsExactly("failed 9 query timeout");
         }
-        await().until(() -> node.readers.stuckQueries() == 4);
+        await().until(() -> node.watchdog.stuckCount() == 4);
 
         assertThat(answer("SELECT p FROM outer_view", LONG))
                 .singleElement()
@@ -208,11 +219,12 @@ class StuckReaderTests {
     @Test
     void stopsAQueryDuringWhichTheProcessKeepsGrowing() throws IOException {
         AtomicLong bytes = new AtomicLong();
-        long step = QueryMemory.budget(node.machine.limits(), 0) / 2;
+        long step = MemoryBudget.bytes(node.machine.limits()) / 2;
         RecordingSink sink = new RecordingSink();
         String endless = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n";
 
-        try (ReaderPool growing = new ReaderPool(node.machine, 1, () -> bytes.addAndGet(step))) {
+        try (Watchdog watchdog = new Watchdog(node.machine, () -> bytes.addAndGet(step));
+                ReaderPool growing = new ReaderPool(node.machine, watchdog, 1)) {
             growing.read(RequestContext.ofNode(LONG, LONG), reader -> {
                 reader.read(Statement.of(endless), sink);
                 return true;

@@ -20,11 +20,10 @@ import io.lightraft.server.admin.AdminConfiguration;
 import io.lightraft.server.http.actuator.ActuatorConfiguration;
 import io.lightraft.server.http.actuator.BackupHealth;
 import io.lightraft.server.http.actuator.ReadersHealth;
-import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.feed.read.ChangeFeed;
-import io.lightraft.sql.transaction.TransactionServer;
+import io.lightraft.sql.watchdog.Watchdog;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Instant;
 import java.util.List;
@@ -106,8 +105,8 @@ class ManagementConfiguration {
     }
 
     @Bean
-    HealthIndicator readersHealthIndicator(ReaderPool readers, TransactionServer transactions) {
-        return new ReadersHealth(() -> readers.stuckQueries() + transactions.stuckQueries());
+    HealthIndicator readersHealthIndicator(Watchdog watchdog) {
+        return new ReadersHealth(watchdog::stuckCount);
     }
 
     /** {@code diskSpace} in /actuator/health. Checks the disk with the data, not that of the working directory. */

@@ -333,7 +333,7 @@ public final class ClientTransaction {
                         return reply;
                     }
                 } catch (IOException e) {
-                    if (isStuckAt(leader, sentNanos, remaining(end) == 0 ? work : BlockerWatch.MAX_TIME)) {
+                    if (isStuckAt(leader, sentNanos, remaining(end) == 0 ? work : WriteBlockers.MAX_TIME)) {
                         return giveUp(STUCK); // the next leader would get stuck too
                     }
                     close(); // it may have begun there, and would hold others up

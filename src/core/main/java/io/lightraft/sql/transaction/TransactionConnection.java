@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.apply.CommandExecutor;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -13,13 +14,12 @@ import io.lightraft.sql.connection.PageCache;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
-import io.lightraft.sql.guard.QueryCosts;
-import io.lightraft.sql.guard.QueryMemory;
 import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.rowid.RowidInserts;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.watchdog.LengthLimit;
 import io.lightraft.sql.watchdog.StatementWatch;
 import io.lightraft.sql.watchdog.StopReason;
 import io.lightraft.sql.watchdog.Watchdog;
@@ -55,7 +55,7 @@ final class TransactionConnection {
     private final CommandExecutor executor;
     private final ClusterLimits limits;
     private final WriteGate gate;
-    private final QueryCosts costs;
+    private final StatementAnalyzer analyzer;
     private final StatementWatch watch;
     /** The tables that are named like shadow tables, but are known not to be. */
     private final Set<String> ordinaryTables = new HashSet<>();
@@ -81,7 +81,7 @@ final class TransactionConnection {
         } finally {
             machine.openingLock().unlock();
         }
-        costs = new QueryCosts(writer.connection());
+        analyzer = machine.analyzer();
         inserts = new RowidInserts(writer);
         try {
             executor = new CommandExecutor(writer);
@@ -225,11 +225,11 @@ final class TransactionConnection {
 
     private StatementResult readWithinLengthLimit(RecordedStatement recorded)
             throws SQLException, CommandExecutor.TransactionLost {
-        QueryCost cost = costs.of(recorded.statement().sql());
+        QueryCost cost = analyzer.schema().cost(recorded.statement().sql());
         if (cost.isOrdinary()) {
             return executor.read(recorded);
         }
-        try (QueryMemory.LengthLimit limit = new QueryMemory.LengthLimit(writer.connection(), limits, cost.values())) {
+        try (LengthLimit limit = new LengthLimit(writer.connection(), limits, cost.values())) {
             return limit.explain(executor.read(recorded));
         }
     }

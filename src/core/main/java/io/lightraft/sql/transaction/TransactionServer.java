@@ -84,12 +84,11 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final TableChanges changes;
     private final LeaderServices services;
     private final TransactionTime time;
-    private final BlockerWatch blockers;
     private final ScheduledThreadPoolExecutor clock;
-    /** The threads that append long transactions to the log, and run statements that may get stuck. */
+    /** The threads that append long transactions to the log. */
     private final ExecutorService appenders;
 
-    private final QueryWatch queries;
+    private final BackgroundRequests background;
     private final Watchdog watchdog;
 
     /**
@@ -101,9 +100,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     public TransactionServer(
             Replicator<List<StatementResult>> replicator,
             SqliteStateMachine machine,
+            Watchdog watchdog,
             TransactionLimits limits,
             long minFreeBytes) {
-        this(replicator, machine, limits, minFreeBytes, TransactionTime.SYSTEM);
+        this(replicator, machine, watchdog, limits, minFreeBytes, TransactionTime.SYSTEM);
         RepeatedTask.start(clock, this::endOverdue, POLL_MILLIS, POLL_MILLIS);
     }
 
@@ -111,6 +111,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     TransactionServer(
             Replicator<List<StatementResult>> replicator,
             SqliteStateMachine machine,
+            Watchdog watchdog,
             TransactionLimits limits,
             long minFreeBytes,
             TransactionTime time) {
@@ -123,8 +124,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         machine.addUser(this);
         clock = new ScheduledThreadPoolExecutor(1, task -> thread(task, "transactions-"));
         appenders = Executors.newCachedThreadPool(task -> thread(task, "long-commit-"));
-        queries = new QueryWatch(appenders);
-        watchdog = new Watchdog(machine);
+        this.watchdog = watchdog;
+        background = new BackgroundRequests(machine.analyzer(), watchdog);
         connections = new TransactionConnections(machine, watchdog);
         machine.onRowWritten((table, rowid) -> reservations.written(table, rowid, null));
         changes = new TableChanges(machine, () -> slots.taken() > 0);
@@ -133,7 +134,6 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 connections,
                 machine.writeGate(),
                 "shared-writer-" + machine.file().getFileName());
-        blockers = new BlockerWatch(machine.writeGate(), watchdog);
         Supplier<GroupCheck> checks =
                 () -> new GroupCheck(connections, reservations, stats, !machine.allowsGroupCommit());
         services = new LeaderServices(
@@ -196,7 +196,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     }
 
     private TransactionReply answer(ServedTransaction served, TransactionRequest request) {
-        TransactionReply reply = queries.answer(served, request);
+        TransactionReply reply = background.answer(served, request);
         if (request.kind() == TransactionRequest.Kind.COMMIT && served.isSettled()) {
             answered.put(request.transaction(), served);
             open.remove(request.transaction());
@@ -212,11 +212,6 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     /** How many transactions are open here; none unless this node leads. May be called by any thread. */
     public long openTransactions() {
         return slots.taken();
-    }
-
-    /** Returns how many statements outlive their transactions, because SQLite can't interrupt them. */
-    public int stuckQueries() {
-        return queries.stuckCount();
     }
 
     public TransactionStats stats() {
@@ -343,7 +338,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             }
         }
         connections.shrink();
-        blockers.check(open, now);
+        machine.writeGate().setBlocker(WriteBlockers.find(open, watchdog, now));
     }
 
     /** A forgotten transaction is never appended; its session's node relies on that. */
@@ -403,7 +398,6 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             endAll("the leader is shutting down");
             clock.shutdownNow();
             appenders.shutdown();
-            watchdog.close();
             services.writer().close();
         }
     }

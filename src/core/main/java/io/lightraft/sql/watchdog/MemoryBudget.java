@@ -48,7 +48,7 @@ public final class MemoryBudget {
         for (StatementWatch watch : running) {
             long growth = watch.memoryGrowth(now);
             boolean exceeds = growth > (watch.holdsWriteLock() ? budget + WRITE_BYTES : budget);
-            if (exceeds && growth < leastGrowth && watch.stopReason() == null) {
+            if (exceeds && growth < leastGrowth && watch.isWorking() && watch.stopReason() == null) {
                 newest = watch;
                 leastGrowth = growth;
             }

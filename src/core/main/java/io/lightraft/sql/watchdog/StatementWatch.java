@@ -1,6 +1,7 @@
 package io.lightraft.sql.watchdog;
 
 import io.lightraft.sql.connection.SqliteConnections;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
@@ -18,6 +19,9 @@ public final class StatementWatch implements AutoCloseable {
         boolean isExceeded(long watchedMillis);
     }
 
+    /** A statement counts as stuck when it has ignored its interrupt for this long. */
+    private static final long STUCK_MILLIS = 500;
+
     private final SQLiteConnection connection;
     private final Consumer<StatementWatch> onClose;
 
@@ -26,6 +30,13 @@ public final class StatementWatch implements AutoCloseable {
     private boolean writes;
     private volatile @Nullable StopReason stopReason;
 
+    private boolean closing;
+
+    /** Odd while the connection waits for its client, and different for each wait. It changes for every row. */
+    private final AtomicInteger clientWaits = new AtomicInteger();
+
+    private int seenClientWaits;
+    private long clientMillis;
     private long watchedMillis;
     private long stoppedMillis;
     /** The native memory of the process when the watchdog first saw the statement. */
@@ -54,14 +65,49 @@ public final class StatementWatch implements AutoCloseable {
         running = false;
     }
 
+    /** Lets a stopped connection run statements again, and ends its wait for the client. */
+    public synchronized void reset() {
+        stopReason = null;
+        clientMillis = 0;
+        resume();
+    }
+
+    /** Marks the connection as waiting until {@link #resume}, for example for its client to take a row. */
+    public void waitForClient() {
+        clientWaits.setRelease((clientWaits.getPlain() + 2) | 1);
+    }
+
+    public void resume() {
+        clientWaits.setRelease(clientWaits.getPlain() & ~1);
+    }
+
+    /** Whether a statement is running, and not waiting for its client. */
+    synchronized boolean isWorking() {
+        return running && (clientWaits.get() & 1) == 0;
+    }
+
+    /** How long the connection has been waiting for its client; 0 if it isn't. */
+    public synchronized long clientMillis() {
+        return clientMillis;
+    }
+
     /** Interrupts the running statement, if any, until it ends. The first reason counts. */
     public synchronized void stop(StopReason reason) {
         if (stopReason == null) {
             stopReason = reason;
         }
-        if (running) {
+        if (running && !closing) {
             SqliteConnections.interrupt(connection);
         }
+    }
+
+    /**
+     * Interrupts the running statement for the last time. Call it before another thread closes the connection, which
+     * SQLite must not be asked to interrupt meanwhile.
+     */
+    public synchronized void stopForClose() {
+        stop(StopReason.CANCELLED);
+        closing = true;
     }
 
     /** Returns why this connection was stopped, or null if it may run statements. */
@@ -71,12 +117,15 @@ public final class StatementWatch implements AutoCloseable {
 
     /** Counts one interval of the watchdog, and enforces the time limit. Returns whether a statement is running. */
     synchronized boolean tick(long intervalMillis) {
+        int waits = clientWaits.get();
+        clientMillis = (waits & 1) != 0 && waits == seenClientWaits ? clientMillis + intervalMillis : 0;
+        seenClientWaits = waits;
         if (!running) {
             return false;
         }
         StopReason reason = stopReason;
         if (reason != null) {
-            stoppedMillis += intervalMillis;
+            stoppedMillis += isWorking() ? intervalMillis : 0;
             stop(reason); // SQLite forgets an interrupt that comes between two of its calls
         } else if (limit.isExceeded(watchedMillis)) {
             stop(StopReason.TIME);
@@ -86,8 +135,12 @@ public final class StatementWatch implements AutoCloseable {
     }
 
     /** How long the running statement has ignored its interrupt; 0 if there is none. */
-    synchronized long stoppedMillis() {
+    public synchronized long stoppedMillis() {
         return running ? stoppedMillis : 0;
+    }
+
+    public boolean isStuck() {
+        return stoppedMillis() > STUCK_MILLIS;
     }
 
     synchronized boolean holdsWriteLock() {

@@ -7,8 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConnection;
 
 /**
@@ -18,16 +23,24 @@ import org.sqlite.SQLiteConnection;
  */
 public final class Watchdog implements AutoCloseable {
 
+    private static final Logger log = LoggerFactory.getLogger(Watchdog.class);
+
     private static final long INTERVAL_MILLIS = 50;
     private static final long TRIM_INTERVAL_MILLIS = 1_000;
 
     /** Longer than an interrupted write needs to end, even on a busy machine. */
     private static final long MAX_BLOCKING_MILLIS = 2_500;
 
+    /** Each stuck statement keeps a core busy. From this many on, statements that may get stuck are refused. */
+    private static final int MAX_STUCK = 4;
+
     private final Set<StatementWatch> watches = ConcurrentHashMap.newKeySet();
     private final MemoryBudget memory;
     private final ScheduledThreadPoolExecutor clock;
+    private final Executor background;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile boolean writerStuck;
+    private volatile int lastStuckCount;
 
     public Watchdog(SqliteStateMachine machine) {
         this(machine, NativeMemory::bytes);
@@ -36,6 +49,8 @@ public final class Watchdog implements AutoCloseable {
     /** Creates a watchdog with another measure of the native memory of the process. */
     public Watchdog(SqliteStateMachine machine, LongSupplier nativeBytes) {
         memory = new MemoryBudget(machine::limits, nativeBytes);
+        background = Executors.newCachedThreadPool(
+                DaemonThreads.named("statement-" + machine.file().getFileName()));
         clock = new ScheduledThreadPoolExecutor(
                 1, DaemonThreads.named("watchdog-" + machine.file().getFileName()));
         RepeatedTask.start(clock, this::check, INTERVAL_MILLIS, INTERVAL_MILLIS);
@@ -47,6 +62,25 @@ public final class Watchdog implements AutoCloseable {
         StatementWatch watch = new StatementWatch(connection, watches::remove);
         watches.add(watch);
         return watch;
+    }
+
+    /** Runs a task after each check, on the watchdog's thread. It must not block. */
+    public void afterEachCheck(Runnable task) {
+        listeners.add(task);
+    }
+
+    /** The threads for work that may get stuck. They end when they are idle. */
+    public Executor background() {
+        return background;
+    }
+
+    /** Returns how many statements are still running after their end, because SQLite can't interrupt them. */
+    public int stuckCount() {
+        return (int) watches.stream().filter(StatementWatch::isStuck).count();
+    }
+
+    public boolean areTooManyStuck() {
+        return lastStuckCount >= MAX_STUCK && stuckCount() >= MAX_STUCK;
     }
 
     /** Whether a statement ignores its interrupt while it keeps all others from writing to the file. */
@@ -61,9 +95,24 @@ public final class Watchdog implements AutoCloseable {
                 running.add(watch);
             }
         }
+        reportStuck((int) running.stream().filter(StatementWatch::isStuck).count());
         memory.enforce(running);
         writerStuck = running.stream()
                 .anyMatch(watch -> watch.holdsWriteLock() && watch.stoppedMillis() > MAX_BLOCKING_MILLIS);
+        listeners.forEach(Runnable::run);
+    }
+
+    private void reportStuck(int count) {
+        int before = lastStuckCount;
+        lastStuckCount = count;
+        if (count > before) {
+            log.warn(
+                    "{} stuck queries: SQLite can't interrupt them, so each uses a core until it ends."
+                            + " The log of slow statements names them. Restart the node to end them sooner.",
+                    count);
+        } else if (count == 0 && before > 0) {
+            log.info("All stuck queries have ended");
+        }
     }
 
     @Override

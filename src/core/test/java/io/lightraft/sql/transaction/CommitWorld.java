@@ -22,6 +22,7 @@ import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -59,6 +60,7 @@ final class CommitWorld
     private final SqliteStateMachine cluster;
     private final SqliteStateMachine home;
     private final ReaderPool readers;
+    private final Watchdog watchdog;
     private final TransactionServer server;
     private final List<CommittedEntry> log = new ArrayList<>();
     private final List<Pending> pending = new ArrayList<>();
@@ -82,8 +84,9 @@ final class CommitWorld
     CommitWorld(Path directory) {
         cluster = SqliteStateMachine.open(directory.resolve("cluster.sqlite"), ClusterLimits.DEFAULT);
         home = SqliteStateMachine.open(directory.resolve("home.sqlite"), ClusterLimits.DEFAULT);
-        readers = new ReaderPool(home, 1);
-        server = new TransactionServer(this, cluster, TransactionLimits.DEFAULT, 0, this);
+        watchdog = new Watchdog(cluster);
+        readers = new ReaderPool(home, watchdog, 1);
+        server = new TransactionServer(this, cluster, watchdog, TransactionLimits.DEFAULT, 0, this);
         commit(CommandCodec.encode(new Command.Write(List.of(Statement.of("CREATE TABLE t(x)")), Command.Mode.EACH)));
         deliver();
     }
@@ -426,6 +429,7 @@ final class CommitWorld
     public void close() {
         server.close();
         readers.close();
+        watchdog.close();
         home.close();
         cluster.close();
     }

@@ -11,6 +11,7 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.watchdog.Watchdog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -37,6 +39,10 @@ final class ScriptedLeader implements AutoCloseable {
     final SqliteStateMachine machine;
     final ScriptedLog log;
 
+    /** The native memory of the process, as the watchdog measures it. */
+    volatile LongSupplier nativeBytes = () -> 0;
+
+    private final Watchdog watchdog;
     private final ReaderPool readers;
     private final TransactionServer server;
     final Database database;
@@ -57,8 +63,9 @@ final class ScriptedLeader implements AutoCloseable {
         log = new ScriptedLog(machine, changes::release);
         log.propose(CommandCodec.encode(new Command.RaiseRules(rules)), Duration.ZERO)
                 .join();
-        readers = new ReaderPool(machine, 2);
-        server = new TransactionServer(log, machine, TransactionLimits.DEFAULT, 0, new WatchedTime());
+        watchdog = new Watchdog(machine, () -> nativeBytes.getAsLong());
+        readers = new ReaderPool(machine, watchdog, 2);
+        server = new TransactionServer(log, machine, watchdog, TransactionLimits.DEFAULT, 0, new WatchedTime());
         database = engine(NodeId.of(0));
         follower = engine(NodeId.of(1));
     }
@@ -187,6 +194,7 @@ final class ScriptedLeader implements AutoCloseable {
         server.close();
         log.close();
         readers.close();
+        watchdog.close();
         machine.close();
     }
 }

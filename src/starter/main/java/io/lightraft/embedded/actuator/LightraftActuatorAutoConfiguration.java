@@ -18,10 +18,10 @@ import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.server.http.actuator.ActuatorConfiguration;
 import io.lightraft.server.http.actuator.BackupHealth;
 import io.lightraft.server.http.actuator.ReadersHealth;
-import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.transaction.TransactionServer;
+import io.lightraft.sql.watchdog.Watchdog;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.EndpointFilter;
@@ -75,9 +75,8 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
     @Bean
     HealthIndicator lightraftReadersHealthIndicator(EmbeddedNode node) {
         return new ReadersHealth(() -> {
-            ReaderPool readers = node.part(ReaderPool.class);
-            TransactionServer transactions = node.part(TransactionServer.class);
-            return readers == null || transactions == null ? 0 : readers.stuckQueries() + transactions.stuckQueries();
+            Watchdog watchdog = node.part(Watchdog.class);
+            return watchdog == null ? 0 : watchdog.stuckCount();
         });
     }
 

@@ -1,16 +1,15 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.node.api.state.WriteBlocker;
-import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the statement that keeps all other writes waiting, for the node's health.
- */
-final class BlockerWatch {
+/** Describes the statement that keeps all other writes waiting, for the node's health. */
+final class WriteBlockers {
+
     /** Longer than any work without the write lock may take, and than an interrupted statement needs to end. */
     static final Duration MAX_TIME = Duration.ofSeconds(3);
 
@@ -20,24 +19,21 @@ final class BlockerWatch {
                     + " statement sooner",
             true);
 
-    private final WriteGate gate;
-    private final Watchdog watchdog;
+    private WriteBlockers() {}
 
-    BlockerWatch(WriteGate gate, Watchdog watchdog) {
-        this.gate = gate;
-        this.watchdog = watchdog;
-    }
-
-    /** @param open the transactions by their names */
-    void check(Map<UUID, ServedTransaction> open, long nowNanos) {
+    /**
+     * Returns the blocker, or null if there is none.
+     *
+     * @param open the transactions by their names
+     */
+    static @Nullable WriteBlocker find(Map<UUID, ServedTransaction> open, Watchdog watchdog, long nowNanos) {
         for (Map.Entry<UUID, ServedTransaction> entry : open.entrySet()) {
             if (entry.getValue().holdsLock()) {
                 long millis = entry.getValue().workedMillis(nowNanos);
-                gate.setBlocker(millis < MAX_TIME.toMillis() ? null : slow(entry.getKey(), millis));
-                return;
+                return millis < MAX_TIME.toMillis() ? null : slow(entry.getKey(), millis);
             }
         }
-        gate.setBlocker(watchdog.isWriterStuck() ? STUCK : null);
+        return watchdog.isWriterStuck() ? STUCK : null;
     }
 
     private static WriteBlocker slow(UUID name, long millis) {

@@ -1,4 +1,4 @@
-package io.lightraft.sql.stuck;
+package io.lightraft.sql;
 
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
@@ -25,7 +25,7 @@ final class BackgroundQuery {
     private static final long BYTES_PER_ROW = 64;
     private static final int POLL_MILLIS = 50;
 
-    public interface Rows {
+    interface Rows {
         /** Passes columns and rows to the sink, but not their end. */
         void to(ResultSink sink) throws IOException, SQLException;
     }
@@ -52,7 +52,7 @@ final class BackgroundQuery {
                 if (next != null) {
                     next.to(sink);
                 } else if (overdue.getAsBoolean()) {
-                    throw new SQLException(QueryGuard.TIMED_OUT);
+                    throw new SQLException(ReaderLease.TIMED_OUT);
                 }
             }
         } catch (InterruptedException e) {

@@ -1,0 +1,139 @@
+package io.lightraft.sql;
+
+import io.lightraft.node.api.Deadline;
+import io.lightraft.sql.watchdog.StatementWatch;
+import io.lightraft.sql.watchdog.StopReason;
+import java.time.Duration;
+
+/**
+ * How long a {@link ReadConnection} is lent, and why its use ended. The watchdog interrupts its statement at the
+ * deadline, and the pool takes it away a little later. Thread-safe.
+ */
+final class ReaderLease {
+
+    static final String TIMED_OUT = "query timeout";
+
+    private static final String OUT_OF_MEMORY = "the query was stopped because this node's memory grew too much while"
+            + " it ran. Compute fewer or shorter values at once, or raise -Xmx";
+
+    /** How long after its end a reader is taken away, even though it is still in use. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    /** How long after its end a query in the background is given up. */
+    private static final Duration INTERRUPT_TIME = Duration.ofMillis(200);
+
+    /** How long a client may read nothing while others wait for its reader. */
+    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
+
+    private final StatementWatch watch;
+    private volatile Deadline deadline = Deadline.in(Duration.ZERO);
+    private volatile String whyEnded = TIMED_OUT;
+    private volatile boolean abandoned;
+    private boolean lent;
+
+    ReaderLease(StatementWatch watch) {
+        this.watch = watch;
+        watch.limit(watchedMillis -> deadline.hasPassed());
+    }
+
+    /** Starts the lease, with the time that its statements may take. */
+    synchronized void start(Duration work) {
+        lent = true;
+        renew(work);
+    }
+
+    /** Sets how long the statements may run from now on. Returns false if the reader was taken away. */
+    synchronized boolean renew(Duration work) {
+        if (!lent || abandoned) {
+            return false;
+        }
+        whyEnded = TIMED_OUT;
+        deadline = Deadline.in(work);
+        watch.reset();
+        watch.begin(false);
+        return true;
+    }
+
+    /** Waits for the session's next statement: for the given time, or less if others are waiting for a reader. */
+    synchronized void markIdle(Duration idle) {
+        if (abandoned) {
+            whyEnded = "its last query could not be interrupted";
+        } else if (lent) {
+            watch.end();
+            watch.reset();
+            watch.waitForClient();
+            whyEnded = "it was idle for more than " + idle.toMillis() + " ms";
+            deadline = Deadline.in(idle);
+        }
+    }
+
+    /** Ends the lease for its user. Returns false if the reader was taken away. */
+    synchronized boolean end() {
+        boolean wasLent = lent;
+        lent = false;
+        if (wasLent && !abandoned) {
+            watch.end();
+        }
+        return wasLent;
+    }
+
+    /**
+     * Ends the lease if its user doesn't, because the client doesn't read or SQLite ignores the interrupt.
+     *
+     * @param wanted whether others are waiting for a reader
+     */
+    synchronized boolean takeAwayIfOverdue(boolean wanted) {
+        if (wanted && watch.clientMillis() > CLIENT_TIMEOUT.toMillis()) {
+            interrupt("interrupted: the client did not read this result for " + CLIENT_TIMEOUT.toSeconds()
+                    + " s, and other queries need its read connection");
+        }
+        if (!lent || !hasBeenOverFor(GRACE)) {
+            return false;
+        }
+        lent = false;
+        return true;
+    }
+
+    /** Interrupts the running statement. It and all further ones of the request fail with a timeout. */
+    void expire() {
+        interrupt(TIMED_OUT);
+    }
+
+    /** Interrupts the running statement. It and all further ones of the request fail with the given reason. */
+    synchronized void interrupt(String reason) {
+        if (lent && !deadline.hasPassed()) { // otherwise repeated calls would keep the reader from being taken away
+            whyEnded = reason;
+            deadline = Deadline.in(Duration.ZERO);
+            watch.stop(StopReason.CANCELLED);
+        }
+    }
+
+    boolean isOver() {
+        return watch.stopReason() != null || deadline.hasPassed();
+    }
+
+    String whyEnded() {
+        return watch.stopReason() == StopReason.MEMORY ? OUT_OF_MEMORY : whyEnded;
+    }
+
+    /** Whether a query in the background should have ended by now. */
+    boolean isInterruptIgnored() {
+        return hasBeenOverFor(INTERRUPT_TIME);
+    }
+
+    private boolean hasBeenOverFor(Duration time) {
+        return abandoned
+                || watch.stoppedMillis() > time.toMillis()
+                || System.nanoTime() - deadline.nanoTime() > time.toNanos();
+    }
+
+    /** Notes that a query was given up while it ran in the background. The connection must not be used again. */
+    void abandon() {
+        abandoned = true;
+        watch.stop(StopReason.CANCELLED);
+    }
+
+    boolean isAbandoned() {
+        return abandoned;
+    }
+}
