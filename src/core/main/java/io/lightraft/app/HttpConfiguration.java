@@ -74,8 +74,9 @@ class HttpConfiguration {
             Replicator<?> replicator,
             BodyReader bodies,
             ClientWatch clients,
-            NodeClient nodes) {
-        return new HranaApi(node.id(), database, status, replicator::leadership, bodies, clients, nodes);
+            NodeClient nodes,
+            Login login) {
+        return new HranaApi(node.id(), database, status, replicator::leadership, bodies, clients, nodes, login);
     }
 
     @Bean

@@ -27,18 +27,28 @@ public record BodyReader(int maxBytes, RequestMemory memory) {
     }
 
     /**
+     * Claims the memory for a body whose length is announced, and returns that length.
+     *
+     * @throws BodyTooLongException if the body is longer than the limit
+     */
+    public int claim(long length, RequestMemory.Share share) {
+        if (length > maxBytes) {
+            throw new BodyTooLongException(maxBytes);
+        }
+        share.growTo(length);
+        return (int) length;
+    }
+
+    /**
      * Reads the whole body, and claims the memory for it from the share.
      *
      * @throws BodyTooLongException if the body is longer than the limit, before all of it is in memory
      */
     public byte[] read(HttpServletRequest request, RequestMemory.Share share) throws IOException {
         long announced = request.getContentLengthLong();
-        if (announced > maxBytes) {
-            throw new BodyTooLongException(maxBytes);
-        }
         if (announced >= 0) {
-            share.growTo(announced);
-            return request.getInputStream().readNBytes((int) announced);
+            int length = claim(announced, share);
+            return request.getInputStream().readNBytes(length);
         }
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         byte[] chunk;

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
@@ -93,7 +94,19 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
         if (!(request.getAttribute(ATTRIBUTE) instanceof org.apache.coyote.Request connection)) {
             return () -> {};
         }
-        WatchedRequest answer = new WatchedRequest(connection, gone, meanwhile);
+        return watch(new WatchedRequest(() -> isGone(connection), gone, meanwhile));
+    }
+
+    /**
+     * Watches the client of a connection that no longer speaks HTTP.
+     *
+     * @param isGone called on the watch's thread, and never after the watching has ended
+     */
+    public Runnable watch(BooleanSupplier isGone, Runnable gone) {
+        return watch(new WatchedRequest(isGone, gone, () -> {}));
+    }
+
+    private Runnable watch(WatchedRequest answer) {
         answers.add(answer);
         return () -> {
             answers.remove(answer);
@@ -153,14 +166,14 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     /** A request that is being answered. */
     private static final class WatchedRequest {
 
-        private final org.apache.coyote.Request connection;
+        private final BooleanSupplier isGone;
         private final Runnable gone;
         private final Runnable meanwhile;
         private final long startNanos = System.nanoTime();
         private boolean ended;
 
-        WatchedRequest(org.apache.coyote.Request connection, Runnable gone, Runnable meanwhile) {
-            this.connection = connection;
+        WatchedRequest(BooleanSupplier isGone, Runnable gone, Runnable meanwhile) {
+            this.isGone = isGone;
             this.gone = gone;
             this.meanwhile = meanwhile;
         }
@@ -169,7 +182,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
             if (ended || System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS)) {
                 return false;
             }
-            return isGone(connection);
+            return isGone.getAsBoolean();
         }
 
         /** Stops the checks, as the connection belongs to Tomcat again. */

@@ -11,8 +11,9 @@ import java.sql.Statement;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the JDBC driver does while nodes are restarted. */
 @Tag("thorough")
@@ -27,12 +28,13 @@ class JdbcFailOverTests {
                 .collect(Collectors.joining(",", "jdbc:lightraft://", "/"));
     }
 
-    @Test
-    void aRollingRestartLosesAndRepeatsNothing(@TempDir Path directory) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "http"})
+    void aRollingRestartLosesAndRepeatsNothing(String protocol, @TempDir Path directory) throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, 20_000)) {
             cluster.startAll();
             cluster.awaitLeader();
-            String url = url(cluster.files);
+            String url = url(cluster.files) + "?protocol=" + protocol;
             try (JdbcWriters writers = new JdbcWriters(url, "written");
                     Connection idle = DriverManager.getConnection(url)) {
                 writers.start(WRITERS);

@@ -26,9 +26,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The driver moves connections that run transactions to the leader. Proxies show where each statement goes. */
+@ParameterizedClass
+@ValueSource(strings = {"auto", "http"})
 class JdbcLeaderMoveTests {
+
+    @Parameter
+    private String protocol;
 
     private static final int MANY = 30;
 
@@ -89,7 +97,7 @@ class JdbcLeaderMoveTests {
     @Test
     void keepsLastRowidAndChanges() throws Exception {
         Connection connection = connect(follower, leader);
-        execute(connection, "INSERT INTO t(id) VALUES(-8), (-7)");
+        execute(connection, "REPLACE INTO t(id) VALUES(-8), (-7)");
 
         runTransactionsUntilAt(leader, connection);
 
@@ -121,7 +129,7 @@ class JdbcLeaderMoveTests {
 
     @Test
     void sendsItsLoginToTheLeader() throws Exception {
-        Connection connection = DriverManager.getConnection(url(follower, leader) + "?token=abc");
+        Connection connection = DriverManager.getConnection(url(follower, leader) + "&token=abc");
         opened.add(connection);
 
         runTransactionsUntilAt(leader, connection);
@@ -171,7 +179,7 @@ class JdbcLeaderMoveTests {
     @Test
     void followsANewLeader() throws Exception {
         Connection connection = connect(follower, leader);
-        execute(connection, "INSERT INTO t(id) VALUES(-20)");
+        execute(connection, "REPLACE INTO t(id) VALUES(-20)");
         runTransactionsUntilAt(leader, connection);
 
         transferLeadershipToFollower();
@@ -218,7 +226,7 @@ class JdbcLeaderMoveTests {
         Connection connection = connect(follower, leader);
         connect(follower, leader); // the leader's turn
         runTransactionsUntilAt(leader, connect(follower, leader));
-        execute(connection, "INSERT INTO t(id) VALUES(-30)");
+        execute(connection, "REPLACE INTO t(id) VALUES(-30)");
         leader.frozen = true;
 
         runTransactions(connection, MANY);
@@ -257,7 +265,9 @@ class JdbcLeaderMoveTests {
 
     @Test
     void offersTheMoveOnlyToTheDriver() throws Exception {
-        follower.rewritesRequests = request -> request.replace("Lightraft-Client", "Ignored");
+
+        follower.rewritesRequests =
+                request -> request.replace("Lightraft-Client", "Ignored").replace("Upgrade", "Ignored");
         Connection connection = connect(follower, leader);
 
         runTransactions(connection, MANY);
@@ -278,8 +288,10 @@ class JdbcLeaderMoveTests {
         return connection;
     }
 
-    private static String url(NodeProxy... hosts) {
-        return Stream.of(hosts).map(NodeProxy::address).collect(Collectors.joining(",", "jdbc:lightraft://", "/"));
+    private String url(NodeProxy... hosts) {
+        return Stream.of(hosts)
+                .map(NodeProxy::address)
+                .collect(Collectors.joining(",", "jdbc:lightraft://", "/?protocol=" + protocol));
     }
 
     private void transferLeadershipToFollower() {

@@ -18,10 +18,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what happens when a node has executed a request and the connection breaks before the answer arrives. */
+@ParameterizedClass
+@EnumSource(
+        value = LossyProxy.Upgrade.class,
+        names = {"PASSES", "STRIPS"})
 class BrokenConnectionTests {
 
     private interface Request {
@@ -42,14 +49,13 @@ class BrokenConnectionTests {
             "min(x)",
                     (connection, statement) ->
                             connection.prepareStatement("SELECT min(x) FROM t").getMetaData(),
-            "describe",
-                    (connection, statement) -> statement
-                            .executeQuery("SELECT x FROM t")
-                            .getMetaData()
-                            .getTableName(1),
             "sqlite_schema", (connection, statement) -> connection.getMetaData().getTables(null, null, "%", null));
 
     private static OneNode node;
+    /** Decides whether the driver speaks frames or HTTP. */
+    @Parameter
+    private LossyProxy.Upgrade upgrade;
+
     private LossyProxy proxy;
     private Connection direct;
     private Connection connection;
@@ -71,12 +77,19 @@ class BrokenConnectionTests {
         direct = node.connect();
         direct.createStatement().execute("DROP TABLE IF EXISTS t; CREATE TABLE t(x)");
         proxy = new LossyProxy(node.url);
+        proxy.upgrade = upgrade;
         connect("");
     }
 
     private void connect(String properties) throws SQLException {
         connection = DriverManager.getConnection(proxy.url() + properties);
         statement = connection.createStatement();
+    }
+
+    private void reconnect(LossyProxy.Upgrade how) throws SQLException {
+        connection.close();
+        proxy.upgrade = how;
+        connect("");
     }
 
     @AfterEach
@@ -107,7 +120,7 @@ class BrokenConnectionTests {
                     .satisfiesAnyOf(
                             e -> assertThat(e).as("only what tells a name").isNull(),
                             e -> assertThat(e).isInstanceOf(SQLException.class));
-            assertThat(proxy.loses).as(request.getKey()).isEqualTo("\0");
+            assertThat(proxy.loses).as(request.getKey()).isEqualTo(LossyProxy.NOTHING);
 
             for (Request next : REQUESTS.values()) {
                 assertThatThrownBy(() -> next.send(connection, statement))
@@ -124,7 +137,38 @@ class BrokenConnectionTests {
     }
 
     @Test
-    void aTransactionOutlivesTheQuestionWhetherItsNodeIsReady() throws Exception {
+    void aTransactionIsLostWithTheAnswerAboutTheOriginOfAColumn() throws Exception {
+        connection.setAutoCommit(false);
+        statement.execute("INSERT INTO t VALUES(1)");
+        ResultSet result = statement.executeQuery("SELECT x FROM t");
+        proxy.loses = "SELECT x FROM t";
+
+        assertThat(result.getMetaData().getTableName(1)).isEmpty();
+
+        assertThatThrownBy(() -> statement.execute("INSERT INTO t VALUES(2)"))
+                .isInstanceOf(SQLTransactionRollbackException.class);
+        connection.rollback();
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void overFramesATransactionEndsWithItsSocketAndNothingRunsOutsideOfIt() throws Exception {
+        reconnect(LossyProxy.Upgrade.PASSES);
+        connection.setAutoCommit(false);
+        statement.execute("INSERT INTO t VALUES(1)");
+        proxy.loses = "P\0\0\0\0"; // the question whether the node is ready
+
+        assertThat(connection.isValid(5)).isFalse();
+
+        assertThatThrownBy(() -> statement.execute("INSERT INTO t VALUES(2)"))
+                .isInstanceOf(SQLTransactionRollbackException.class);
+        assertThatThrownBy(connection::commit).isInstanceOf(SQLTransactionRollbackException.class);
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void overHttpATransactionOutlivesTheQuestionWhetherItsNodeIsReady() throws Exception {
+        reconnect(LossyProxy.Upgrade.STRIPS);
         connection.setAutoCommit(false);
         statement.execute("INSERT INTO t VALUES(1)");
         proxy.loses = "GET /readyz";

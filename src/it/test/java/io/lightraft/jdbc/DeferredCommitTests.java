@@ -17,11 +17,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The COMMIT of a transaction that only read travels with the next request. A program can't tell. */
+@ParameterizedClass
+@ValueSource(strings = {"auto", "http"})
 class DeferredCommitTests {
+
+    @Parameter
+    private String protocol;
 
     private static OneNode node;
     private Connection connection;
@@ -42,7 +49,7 @@ class DeferredCommitTests {
         other = node.connect();
         execute(other, "DROP TABLE IF EXISTS t");
         execute(other, "CREATE TABLE t(id INTEGER PRIMARY KEY)");
-        connection = node.connect("?begin=concurrent");
+        connection = node.connect("?begin=concurrent&protocol=" + protocol);
         connection.setAutoCommit(false);
     }
 

@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A proxy between the driver and a node. It drops the answer to one request that the node has executed. */
 final class LossyProxy implements Closeable {
@@ -20,13 +22,32 @@ final class LossyProxy implements Closeable {
     static final String GATEWAY_TIMEOUT = "HTTP/1.1 504 Gateway Timeout\r\nContent-Type: application/json\r\n"
             + "Content-Length: 49\r\n\r\n{\"message\":\"The upstream server is timing out\"}  ";
 
+    /** A text that is in no request. */
+    static final String NOTHING = "no request has this text";
+
+    private static final String BAD_REQUEST = "HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n";
+
+    /** What proxies do with a request for an upgrade. */
+    enum Upgrade {
+        PASSES,
+        STRIPS,
+        REFUSES,
+        HANGS_UP,
+        STALLS
+    }
+
+    volatile Upgrade upgrade = Upgrade.PASSES;
+
+    /** How often a client has asked for an upgrade. */
+    final AtomicInteger upgrades = new AtomicInteger();
+
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final int node;
 
     /** The next request that contains this text gets no answer. */
-    volatile String loses = "\0";
+    volatile String loses = NOTHING;
 
-    /** What the client gets instead of the answer. The connection breaks in any case. */
+    /** What an HTTP client gets instead of the answer. The connection breaks in any case. */
     volatile String instead = "";
 
     /** Whether the proxy refuses all connections after it has dropped the answer. */
@@ -70,24 +91,56 @@ final class LossyProxy implements Closeable {
 
     /** Forwards a client's traffic. Requests are small, and the driver sends each in one write. */
     private void pass(Socket client) throws IOException {
+        AtomicBoolean dropsAnswer = new AtomicBoolean();
         try (client;
                 Socket to = new Socket(InetAddress.getLoopbackAddress(), node)) {
             run(() -> {
                 try (client) {
-                    to.getInputStream().transferTo(client.getOutputStream());
+                    answer(to.getInputStream(), client, dropsAnswer);
                 }
             });
             InputStream in = client.getInputStream();
             byte[] bytes = new byte[1 << 16];
+            boolean upgraded = false;
             for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
                 String request = new String(bytes, 0, count, ISO_8859_1);
-                if (request.contains(loses)) {
-                    loses = "\0";
-                    lose(request, client);
-                    return;
+                if (request.contains("Upgrade: lightraft")) {
+                    upgrades.incrementAndGet();
+                    switch (upgrade) {
+                        case PASSES -> upgraded = true;
+                        case STRIPS -> request = request.replaceAll("(Connection|Upgrade): .*\r\n", "");
+                        case REFUSES -> {
+                            client.getOutputStream().write(BAD_REQUEST.getBytes(ISO_8859_1));
+                            continue;
+                        }
+                        case HANGS_UP -> {
+                            return;
+                        }
+                        case STALLS -> {
+                            continue;
+                        }
+                    }
+                } else if (request.contains(loses)) {
+                    loses = NOTHING;
+                    if (!upgraded) {
+                        lose(request, client);
+                        return;
+                    }
+                    dropsAnswer.set(true);
                 }
-                to.getOutputStream().write(bytes, 0, count);
+                to.getOutputStream().write(request.getBytes(ISO_8859_1));
             }
+        }
+    }
+
+    /** Forwards the node's traffic. A short answer begins only when the node is done with the request. */
+    private void answer(InputStream in, Socket client, AtomicBoolean dropsAnswer) throws IOException {
+        byte[] bytes = new byte[1 << 16];
+        for (int count = in.read(bytes); count >= 0 && !dropsAnswer.get(); count = in.read(bytes)) {
+            client.getOutputStream().write(bytes, 0, count);
+        }
+        if (dropsAnswer.get() && dies) {
+            server.close();
         }
     }
 

@@ -20,12 +20,22 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Makes the same calls on xerial's SQLite driver and on this one, and compares the values. Differences are listed. */
+@ParameterizedClass
+@ValueSource(strings = {"auto", "http"})
 class SameAsXerialTests {
+
+    @Parameter
+    private String protocol;
 
     private interface Read {
         @Nullable
@@ -69,20 +79,28 @@ class SameAsXerialTests {
     static Path directory;
 
     private static OneNode node;
-    private static Connection ours;
-    private static Connection xerials;
+    private Connection ours;
+    private Connection xerials;
 
     @BeforeAll
     static void start() throws Exception {
         node = new OneNode(directory);
-        ours = node.connect();
+    }
+
+    @BeforeEach
+    void connect() throws SQLException {
+        ours = node.connect("?protocol=" + protocol);
         xerials = DriverManager.getConnection("jdbc:sqlite::memory:");
     }
 
-    @AfterAll
-    static void stop() throws SQLException {
+    @AfterEach
+    void disconnect() throws SQLException {
         ours.close();
         xerials.close();
+    }
+
+    @AfterAll
+    static void stop() {
         node.close();
     }
 

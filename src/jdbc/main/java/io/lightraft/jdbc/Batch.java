@@ -34,17 +34,12 @@ final class Batch {
 
     private @Nullable ServerError failure;
 
-    /** The SQL that the node has stored under the id 0, so that later requests don't repeat it for each row. */
-    private @Nullable String stored;
-
     Batch(DriverSession session, List<BoundStatement> statements, Call call) {
         this.session = session;
         this.statements = statements;
         this.call = call;
         transaction = session.transaction;
-        kinds = statements.stream()
-                .map(statement -> SqlKind.of(statement.sql()))
-                .toList();
+        kinds = statements.stream().map(BoundStatement::kind).toList();
     }
 
     /** Runs the statements of one SQL string. Outside a transaction, each commits by itself. */
@@ -121,7 +116,7 @@ final class Batch {
     /** Runs each statement on its own. For a batch with a PRAGMA or VACUUM, which may not work inside a transaction. */
     private void oneByOne() throws SQLException {
         for (BoundStatement statement : statements) {
-            if (SqlKind.of(statement.sql()).isRead()) {
+            if (statement.kind().isRead()) {
                 throw new SQLException("A batch cannot contain a query: " + statement.sql(), "07005");
             }
             outcomes.add(session.execute(statement, Rows.ALL, call));
@@ -151,24 +146,13 @@ final class Batch {
 
     private void inTransaction() throws SQLException {
         for (int end = 0; end < statements.size(); ) {
-            if (end > 0 && stored == null) {
-                store(statements.get(statements.size() - 1).sql());
-            }
+
             for (long size = 0; end < statements.size() && size < MAX_CHARS; end++) {
                 size += chars(statements.get(end));
             }
             boolean isOpen = send(end, !transaction.isOpen(), SqlKind.WRITE, Risk.IN_TRANSACTION);
             transaction.updateFromNode(isOpen, null, failure);
             throwFailure();
-        }
-    }
-
-    private void store(String sql) throws SQLException {
-        try {
-            session.sender.stream().store(0, sql, call);
-            stored = sql;
-        } catch (IOException e) {
-            throw Errors.lost(e);
         }
     }
 
@@ -179,15 +163,15 @@ final class Batch {
      */
     private boolean send(int end, boolean begins, SqlKind access, Risk risk) throws SQLException {
         List<BoundStatement> part = statements.subList(outcomes.size(), end);
-        List<Step> steps = new ArrayList<>(part.size() + 1);
+        List<Step> steps = new ArrayList<>(part.size());
         for (BoundStatement statement : part) {
             When when = begins || !steps.isEmpty() ? When.AFTER_SUCCESS : When.ALWAYS;
-            steps.add(statement.sql().equals(stored) ? Step.stored(when, 0, statement.values()) : statement.step(when));
+            steps.add(statement.step(when));
         }
-        steps.add(Step.AUTOCOMMIT_PROBE);
+
         try {
             ReplyReader reply =
-                    begins ? session.begin(steps, part.get(0).sql(), call) : session.sender.send(steps, risk, call);
+                    begins ? session.begin(steps, part.get(0).parsed(), call) : session.sender.send(steps, risk, call);
             transaction.willRun(access);
             return read(reply, begins ? 1 : 0, part.size());
         } catch (SQLException e) {
@@ -203,7 +187,6 @@ final class Batch {
      * @return false if the node reported that no transaction is open after the statements
      */
     private boolean read(ReplyReader reply, int firstStep, int count) throws SQLException {
-        boolean isOpen = true;
         try {
             do {
                 int index = reply.step() - firstStep;
@@ -213,9 +196,7 @@ final class Batch {
                     rows.add(row);
                 }
                 ServerError error = reply.error();
-                if (error != null && index >= count && error.is(ServerError.NO_STATEMENT)) {
-                    isOpen = false;
-                } else if (error != null && failure == null) {
+                if (error != null && failure == null) {
                     failure = error;
                 } else if (error == null && index >= 0 && index < count) {
                     outcomes.add(new Outcome(
@@ -224,7 +205,7 @@ final class Batch {
                             reply.insertedRowid()));
                 }
             } while (reply.nextStep());
-            return isOpen;
+            return reply.isInTransaction();
         } catch (IOException e) { // in a transaction or for reads; the answer to other writes is received in full first
             throw transaction.isOpen() ? Errors.lost(e) : Errors.notDone(e);
         }

@@ -3,6 +3,8 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
 import io.lightraft.jdbc.text.LockingClause;
+import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.SqlKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,17 +13,34 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values a Long, Double, String, byte[] or null for each parameter
  */
-record BoundStatement(String sql, List<@Nullable Object> values) {
+record BoundStatement(ParsedSql parsed, List<@Nullable Object> values) {
+
+    BoundStatement(String sql, List<@Nullable Object> values) {
+        this(ParsedSql.of(sql), values);
+    }
 
     BoundStatement(String sql) {
         this(sql, List.of());
     }
 
+    String sql() {
+        return parsed.text();
+    }
+
+    SqlKind kind() {
+        return parsed.kind();
+    }
+
+    /** Returns a statement with the same values, and a text that the driver may have rewritten. */
+    BoundStatement withSql(String sql) {
+        return sql.equals(sql()) ? this : new BoundStatement(sql, values);
+    }
+
     BoundStatement withoutLock() {
-        return new BoundStatement(LockingClause.removeFrom(sql), values);
+        return withSql(LockingClause.removeFrom(sql()));
     }
 
     Step step(When when) {
-        return new Step(when, sql, values);
+        return new Step(when, sql(), values);
     }
 }

@@ -25,6 +25,8 @@ final class DeferredCommit {
     /** Whether a COMMIT was deferred, and no statement has followed. */
     private volatile boolean pending;
 
+    private volatile long deferredNanos;
+
     /** @param lock guards the sender, and is held by the callers of all methods */
     DeferredCommit(Lock lock, Sender sender) {
         this.lock = lock;
@@ -44,6 +46,7 @@ final class DeferredCommit {
 
     /** Returns false if the COMMIT has to be sent now. */
     boolean tryDefer() {
+        deferredNanos = System.nanoTime();
         pending = sender.stream().deferCommit();
         scheduleIfPending();
         return pending;
@@ -61,7 +64,9 @@ final class DeferredCommit {
     }
 
     private void sendUnlessBusy() {
-        if (pending && lock.tryLock()) {
+        // On a busy connection this is a later COMMIT than the one that started the timer.
+        boolean overdue = System.nanoTime() - deferredNanos >= TimeUnit.MILLISECONDS.toNanos(DELAY_MILLIS);
+        if (pending && overdue && lock.tryLock()) {
             try {
                 send();
             } finally {

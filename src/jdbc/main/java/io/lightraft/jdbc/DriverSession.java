@@ -10,6 +10,7 @@ import io.lightraft.jdbc.hrana.Step.When;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.resend.Risk;
 import io.lightraft.jdbc.text.LockingClause;
+import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
 import io.lightraft.jdbc.transaction.DeadlockResolver;
 import io.lightraft.jdbc.transaction.Transaction;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * later in a transaction     [statement]
  * </pre>
  *
- * Inside a transaction, each request ends with an extra step that reveals whether the transaction is still open.
+ * The end of each reply says whether a transaction is open.
  */
 final class DriverSession {
 
@@ -122,7 +123,7 @@ final class DriverSession {
      * @param rows how many rows to wait for. The others arrive while the program reads.
      */
     Outcome execute(BoundStatement statement, int rows, Call call) throws SQLException {
-        SqlKind kind = SqlKind.of(statement.sql());
+        SqlKind kind = statement.kind();
         // A read-only connection has nothing to protect, and Spring Data makes one for a finder with @Lock.
         if (kind != SqlKind.LOCKING_READ || !readOnly) {
             try {
@@ -148,7 +149,7 @@ final class DriverSession {
         try {
             noticeLoss();
             if (transaction.state() == State.LOST
-                    && SqlKind.firstWord(statement.sql()).equals("ROLLBACK")) {
+                    && statement.parsed().firstWord().equals("ROLLBACK")) {
                 if (kind == SqlKind.CONTROL) {
                     transaction.end();
                 } // otherwise it is ROLLBACK TO a savepoint, and the transaction stays lost
@@ -158,7 +159,7 @@ final class DriverSession {
             if (transaction.isChangedBy(kind)) {
                 transaction.willControl(statement.sql());
             }
-            Risk risk = risk(statement.sql(), kind);
+            Risk risk = risk(statement.parsed(), kind);
             boolean mayChange = transaction.isChangedBy(kind)
                     || readOnly && autoCommit && kind != SqlKind.READ && !transaction.isOpen();
             try {
@@ -190,41 +191,39 @@ final class DriverSession {
 
     /** Runs one of the driver's own queries, without beginning a transaction. */
     Rows query(BoundStatement query, Call call) throws SQLException {
-        Rows rows =
-                execute(query, SqlKind.of(query.sql()), Rows.ALL, call, false).rows();
+        Rows rows = execute(query, query.kind(), Rows.ALL, call, false).rows();
         return rows == null ? new Rows(List.of(), List.of()) : rows;
     }
 
     private ReplyReader reply(BoundStatement statement, SqlKind kind, Risk risk, Call call, boolean begins)
             throws SQLException {
         if (transaction.isOpen() || kind == SqlKind.CONTROL || kind == SqlKind.SAVEPOINT && !begins) {
-            return sender.send(List.of(statement.step(When.ALWAYS), Step.AUTOCOMMIT_PROBE), risk, call);
+            return sender.send(List.of(statement.step(When.ALWAYS)), risk, call);
         } else if (begins && kind != SqlKind.NO_TRANSACTION) {
             // BeginModes treats all savepoints as the same statement, whatever their names.
-            String first = kind == SqlKind.SAVEPOINT ? "SAVEPOINT" : statement.sql();
-            return begin(List.of(statement.step(When.AFTER_SUCCESS), Step.AUTOCOMMIT_PROBE), first, call);
+            ParsedSql first = kind == SqlKind.SAVEPOINT ? ParsedSql.of("SAVEPOINT") : statement.parsed();
+            return begin(List.of(statement.step(When.AFTER_SUCCESS)), first, call);
         } else if (readOnly && kind != SqlKind.READ) {
             List<Step> refusingWrites = List.of(
                     statement.step(When.AFTER_SUCCESS),
                     new Step(When.AFTER_SUCCESS, "COMMIT"),
-                    new Step(When.AFTER_FAILURE, "ROLLBACK"),
-                    Step.AUTOCOMMIT_PROBE);
-            return begin(refusingWrites, statement.sql(), call);
+                    new Step(When.AFTER_FAILURE, "ROLLBACK"));
+            return begin(refusingWrites, statement.parsed(), call);
         }
         return sender.send(List.of(statement.step(When.ALWAYS)), risk, call);
     }
 
-    private Risk risk(String sql, SqlKind kind) {
+    private Risk risk(ParsedSql sql, SqlKind kind) {
         if (!transaction.isOpen()) {
             return kind == SqlKind.WRITE || kind == SqlKind.NO_TRANSACTION ? Risk.ATOMIC_WRITE : Risk.NONE;
         }
         boolean commits = transaction.isChangedBy(kind)
-                && List.of("COMMIT", "END", "RELEASE").contains(SqlKind.firstWord(sql));
+                && List.of("COMMIT", "END", "RELEASE").contains(sql.firstWord());
         return commits && transaction.hasWritten() ? Risk.COMMITS : Risk.IN_TRANSACTION;
     }
 
     /** Sends BEGIN together with the steps, and returns the reply, positioned at the first of those steps. */
-    ReplyReader begin(List<Step> steps, String firstSql, Call call) throws SQLException {
+    ReplyReader begin(List<Step> steps, ParsedSql firstSql, Call call) throws SQLException {
         return starter.begin(steps, firstSql, readOnly, call);
     }
 

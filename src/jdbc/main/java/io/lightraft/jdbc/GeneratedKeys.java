@@ -3,13 +3,13 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.keys.TableKey;
 import io.lightraft.jdbc.text.Insert;
+import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlScanner;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) 
      *
      * @param returnedKeys whether its rows come from a RETURNING clause that {@link #addTo} has added
      */
-    record Executed(String sql, boolean returnedKeys, Outcome outcome) {}
+    record Executed(ParsedSql sql, boolean returnedKeys, Outcome outcome) {}
 
     static GeneratedKeys of(int generatedKeys) throws SQLException {
         if (generatedKeys != Statement.RETURN_GENERATED_KEYS && generatedKeys != Statement.NO_GENERATED_KEYS) {
@@ -67,8 +67,9 @@ record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) 
     }
 
     /** Returns the SQL with a RETURNING clause for the keys, or the same string if it needs none. */
-    String addTo(String sql, Tables tables) throws SQLException {
-        Insert insert = wanted ? Insert.of(sql) : null;
+    String addTo(ParsedSql parsed, Tables tables) throws SQLException {
+        String sql = parsed.text();
+        Insert insert = wanted ? parsed.insert() : null;
         if (insert == null || insert.returning()) {
             return sql;
         }
@@ -110,7 +111,7 @@ record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) 
     Rows collect(List<Executed> statements, Tables tables) throws SQLException {
         List<Column> columns = ROWID;
         List<@Nullable Object[]> keys = new ArrayList<>();
-        String checked = null;
+        ParsedSql checked = null;
         boolean rowidIsKey = false;
         for (Executed statement : statements) {
             Outcome outcome = statement.outcome;
@@ -129,13 +130,22 @@ record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) 
             }
         }
         if (names.isEmpty() && indexes.isEmpty()) {
-            keys.removeIf(key -> Arrays.stream(key).allMatch(Objects::isNull)); // getLong would make it 0
+            keys.removeIf(GeneratedKeys::isNull); // getLong would make it 0
         }
         return new Rows(columns, keys);
     }
 
-    private boolean lastRowidIsKey(String sql, Tables tables) throws SQLException {
-        Insert insert = Insert.of(sql);
+    private static boolean isNull(@Nullable Object[] key) {
+        for (Object value : key) {
+            if (value != null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean lastRowidIsKey(ParsedSql sql, Tables tables) throws SQLException {
+        Insert insert = sql.insert();
         if (insert == null || insert.mayUpdate()) {
             return false;
         }

@@ -85,7 +85,7 @@ final class IncomingRows implements Rows.Source {
 
     /** Reads the answer to its end, which frees the stream, and records what it says about the transaction. */
     void finish() throws SQLException {
-        boolean outside = false;
+
         try {
             while (reply.nextRow() != null) {
                 // Discard the row.
@@ -94,15 +94,14 @@ final class IncomingRows implements Rows.Source {
             changedRows = reply.changedRows();
             insertedRowid = reply.insertedRowid();
             while (reply.nextStep()) {
-                ServerError answer = reply.error();
-                outside |= answer != null && answer.is(ServerError.NO_STATEMENT);
+                // The steps that the driver has added give no outcome.
             }
         } catch (IOException e) {
             throw broken(e);
         }
         finished = true;
         if (inTransaction || change != null) {
-            session.transaction.updateFromNode(!outside, change, error);
+            session.transaction.updateFromNode(reply.isInTransaction(), change, error);
         } else {
             reply.closeUnlessOf(session.sender.stream());
         }

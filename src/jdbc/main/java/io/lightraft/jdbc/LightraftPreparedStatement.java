@@ -6,6 +6,7 @@ import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ParametersMetaData;
 import io.lightraft.jdbc.text.Comparisons;
 import io.lightraft.jdbc.text.Comparisons.Kind;
+import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.Parameters;
 import io.lightraft.jdbc.value.TargetTypes;
@@ -45,20 +46,20 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
     private static final Object UNSET = new Object();
     private static final int MAX_REWRITTEN = 64;
 
-    private final String sql;
+    private final ParsedSql sql;
     private final GeneratedKeys keys;
     private final ParametersMetaData parameters;
     private final @Nullable Object[] values;
     private final Kind[] kinds;
 
     /** The SQL with its comparisons rewritten, by the kinds of the parameters. */
-    private final Map<List<Kind>, String> rewritten = new HashMap<>();
+    private final Map<List<Kind>, ParsedSql> rewritten = new HashMap<>();
 
     LightraftPreparedStatement(LightraftConnection connection, String sql, GeneratedKeys keys, boolean scrolls) {
         super(connection, scrolls);
-        this.sql = sql;
+        this.sql = ParsedSql.of(sql);
         this.keys = keys;
-        this.parameters = new ParametersMetaData(sql);
+        this.parameters = new ParametersMetaData(this.sql.parameterCount());
         this.values = new Object[parameters.getParameterCount()];
         this.kinds = new Kind[values.length];
         Arrays.fill(values, UNSET);
@@ -76,7 +77,9 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         if (rewritten.size() > MAX_REWRITTEN) {
             rewritten.clear();
         }
-        String text = plain ? sql : rewritten.computeIfAbsent(List.of(kinds), all -> Comparisons.rewrite(sql, all));
+        ParsedSql text = plain
+                ? sql
+                : rewritten.computeIfAbsent(List.of(kinds), all -> ParsedSql.of(Comparisons.rewrite(sql.text(), all)));
         return new BoundStatement(text, Arrays.asList(values.clone()));
     }
 
@@ -132,10 +135,10 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         if (result != null) {
             return result.getMetaData();
         }
-        List<Column> columns = connection.session().describe(sql);
+        List<Column> columns = connection.session().describe(sql.text());
         return columns.isEmpty()
                 ? null
-                : new ColumnsMetaData(columns, connection.origins.of(sql), column -> null, connection.moments());
+                : new ColumnsMetaData(columns, connection.origins.of(sql.text()), column -> null, connection.moments());
     }
 
     private void set(int parameter, @Nullable Object value) throws SQLException {

@@ -5,15 +5,14 @@ import io.lightraft.jdbc.base.PlainStatement;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
 import io.lightraft.jdbc.text.IdentityColumns;
+import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
-import io.lightraft.jdbc.text.SqlScanner;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -85,23 +84,27 @@ class LightraftStatement extends PlainStatement {
             return statements.size() > 1 ? runSeveral(statements, call) : runOne(statement, call);
         } finally {
             running = null;
-            noteSchemaChanges(statements);
         }
     }
 
     private static List<String> split(BoundStatement statement) {
-        return statement.values().isEmpty() ? SqlScanner.statements(statement.sql()) : List.of(statement.sql());
+        return statement.values().isEmpty() ? statement.parsed().statements() : List.of(statement.sql());
     }
 
     private boolean runOne(BoundStatement statement, Call call) throws SQLException {
-        String sql = IdentityColumns.translate(statement.sql());
-        String withKeys = keysWanted.addTo(sql, table -> connection.keyOf(table, call));
+        BoundStatement translated = translate(statement);
+        String sql = translated.sql();
+        String withKeys = keysWanted.addTo(translated.parsed(), table -> connection.keyOf(table, call));
         boolean returnsKeys = !withKeys.equals(sql);
         DriverSession session = connection.session();
         connection.sequences.lockFor(sql, session, call);
-        Outcome outcome = session.execute(
-                new BoundStatement(withKeys, statement.values()), fetchSize > 0 ? fetchSize : USUAL_ROWS, call);
-        executed = List.of(new Executed(sql, returnsKeys, outcome));
+        Outcome outcome;
+        try {
+            outcome = session.execute(translated.withSql(withKeys), fetchSize > 0 ? fetchSize : USUAL_ROWS, call);
+        } finally {
+            noteSchemaChange(translated);
+        }
+        executed = List.of(new Executed(translated.parsed(), returnsKeys, outcome));
         changedRows = outcome.changedRows();
         Rows rows = outcome.rows();
         if (rows == null || returnsKeys) {
@@ -112,28 +115,36 @@ class LightraftStatement extends PlainStatement {
         return true;
     }
 
+    private static BoundStatement translate(BoundStatement statement) throws SQLException {
+        boolean creates = statement.parsed().firstWord().equals("CREATE");
+        return creates ? statement.withSql(IdentityColumns.translate(statement.sql())) : statement;
+    }
+
     private boolean runSeveral(List<String> given, Call call) throws SQLException {
         List<BoundStatement> statements = new ArrayList<>();
         for (String statement : given) {
-            statements.add(new BoundStatement(IdentityColumns.translate(statement)));
+            statements.add(translate(new BoundStatement(statement)));
         }
-        List<Outcome> all = new Batch(connection.session(), statements, call).runScript();
+        List<Outcome> all;
+        try {
+            all = new Batch(connection.session(), statements, call).runScript();
+        } finally {
+            statements.forEach(this::noteSchemaChange);
+        }
         changedRows = all.stream().mapToLong(Outcome::changedRows).sum();
         executed = IntStream.range(0, all.size())
-                .mapToObj(i -> new Executed(statements.get(i).sql(), false, all.get(i)))
+                .mapToObj(i -> new Executed(statements.get(i).parsed(), false, all.get(i)))
                 .toList();
         more.addAll(all);
         return nextResult();
     }
 
-    private void noteSchemaChanges(Collection<String> statements) {
+    private void noteSchemaChange(BoundStatement statement) {
         DriverSession session = connection.session();
-        for (String statement : statements) {
-            switch (SqlKind.firstWord(statement)) {
-                case "CREATE", "ALTER", "DROP" -> session.tableKeys.schemaChanged(session.transaction.isOpen());
-                case "ROLLBACK" -> session.tableKeys.partlyRolledBack();
-                default -> {}
-            }
+        switch (statement.parsed().firstWord()) {
+            case "CREATE", "ALTER", "DROP" -> session.tableKeys.schemaChanged(session.transaction.isOpen());
+            case "ROLLBACK" -> session.tableKeys.partlyRolledBack();
+            default -> {}
         }
     }
 
@@ -167,7 +178,7 @@ class LightraftStatement extends PlainStatement {
     }
 
     final ResultSet query(BoundStatement statement) throws SQLException {
-        if (!SqlKind.of(statement.sql()).isRead() && split(statement).stream().allMatch(SqlKind::givesNoRows)) {
+        if (!statement.kind().isRead() && split(statement).stream().allMatch(SqlKind::givesNoRows)) {
             forget();
             throw new SQLException(
                     "The statement was not run, because it returns no result set. Use execute() or executeUpdate().",
@@ -282,17 +293,17 @@ class LightraftStatement extends PlainStatement {
             for (BoundStatement statement : given) {
                 String sql = toSend.get(statement.sql());
                 if (sql == null) {
-                    sql = wanted.addTo(
-                            IdentityColumns.translate(statement.sql()), table -> connection.keyOf(table, call));
+                    sql = wanted.addTo(translate(statement).parsed(), table -> connection.keyOf(table, call));
                     toSend.put(statement.sql(), sql);
                 }
-                statements.add(new BoundStatement(sql, statement.values()));
+                statements.add(statement.withSql(sql));
             }
             List<Outcome> outcomes = new Batch(connection.session(), statements, call).runBatch();
             executed = new ArrayList<>();
             for (int i = 0; i < outcomes.size(); i++) {
-                String sql = given.get(i).sql();
-                executed.add(new Executed(sql, !sql.equals(toSend.get(sql)), outcomes.get(i)));
+                ParsedSql sql = given.get(i).parsed();
+                executed.add(
+                        new Executed(sql, !sql.text().equals(statements.get(i).sql()), outcomes.get(i)));
             }
             return outcomes.stream().mapToLong(Outcome::changedRows).toArray();
         } catch (BatchUpdateException e) {
@@ -301,7 +312,7 @@ class LightraftStatement extends PlainStatement {
             throw new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), new long[0], e);
         } finally {
             running = null;
-            noteSchemaChanges(toSend.keySet());
+            given.forEach(this::noteSchemaChange);
         }
     }
 

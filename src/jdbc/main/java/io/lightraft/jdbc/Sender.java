@@ -193,7 +193,7 @@ final class Sender {
                     answer.nextStep();
                     error = answer.error();
                 } else {
-                    RecordedReply recorded = new RecordedReply(answer, stream, call);
+                    RecordedReply recorded = RecordedReply.of(answer, stream, call);
                     recorded.nextStep();
                     error = recorded.firstError();
                     answer = recorded;

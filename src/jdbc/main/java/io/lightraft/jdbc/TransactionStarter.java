@@ -7,7 +7,7 @@ import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
 import io.lightraft.jdbc.resend.Risk;
-import io.lightraft.jdbc.text.SqlKind;
+import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.transaction.BeginMode;
 import io.lightraft.jdbc.transaction.BeginModes;
 import io.lightraft.jdbc.transaction.BeginModes.Choice;
@@ -50,12 +50,12 @@ final class TransactionStarter {
     }
 
     /** See {@link DriverSession#begin}. */
-    ReplyReader begin(List<Step> steps, String firstSql, boolean readOnly, Call call) throws SQLException {
+    ReplyReader begin(List<Step> steps, ParsedSql firstSql, boolean readOnly, Call call) throws SQLException {
         BeginMode prescribed = readOnly ? BeginMode.READONLY : fixed;
         if (prescribed != null) {
             return begin(prescribed, null, steps, firstSql, call);
         }
-        Choice choice = beginModes.choose(firstSql, concurrent);
+        Choice choice = beginModes.choose(firstSql.text(), concurrent);
         try {
             return begin(choice.mode, choice, steps, firstSql, call);
         } catch (SQLException e) {
@@ -63,12 +63,12 @@ final class TransactionStarter {
                 throw e;
             }
             beginModes.concurrentIsUnsupported(); // by a node of an older release
-            choice = beginModes.choose(firstSql, concurrent);
+            choice = beginModes.choose(firstSql.text(), concurrent);
             return begin(choice.mode, choice, steps, firstSql, call);
         }
     }
 
-    private ReplyReader begin(BeginMode mode, @Nullable Choice choice, List<Step> steps, String firstSql, Call call)
+    private ReplyReader begin(BeginMode mode, @Nullable Choice choice, List<Step> steps, ParsedSql firstSql, Call call)
             throws SQLException {
         List<Step> all = new ArrayList<>(steps.size() + 1);
         all.add(new Step(When.ALWAYS, mode.sql));
@@ -86,7 +86,7 @@ final class TransactionStarter {
             ReplyReader reply = sender.send(all, Risk.NONE, call);
             ServerError error = reply.error();
             if (error == null) {
-                transaction.begin(SqlKind.of(firstSql), mode, choice);
+                transaction.begin(firstSql.kind(), mode, choice);
             }
             while (reply.nextStep() && error != null) {
                 // The steps after a failed BEGIN didn't run.

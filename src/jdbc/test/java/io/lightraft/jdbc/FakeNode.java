@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -20,19 +21,45 @@ import java.util.regex.Pattern;
 /** A node that hangs up in the middle of its answers. A real node does that only if it dies at that moment. */
 final class FakeNode implements AutoCloseable {
 
+    /** How the node speaks. Each answer is a real node's to a statement without rows, alone or after BEGIN. */
+    enum Protocol {
+        /** As an older release, which knows no upgrade. */
+        HTTP(
+                "{\"baton\":\"0.x\",\"base_url\":null}\n"
+                        + "{\"type\":\"step_begin\",\"step\":0,\"cols\":[]}\n"
+                        + "{\"type\":\"step_end\",\"affected_row_count\":1,\"last_insert_rowid\":null}\n",
+                "{\"type\":\"step_begin\",\"step\":1,\"cols\":[]}\n"
+                        + "{\"type\":\"step_end\",\"affected_row_count\":1,\"last_insert_rowid\":null}\n",
+                ""),
+        FRAMES("C\0\0K\2\0", "C\2\0K\2\0", "Z\1\0\0");
+
+        private final String firstStep;
+        private final String secondStep;
+        private final String end;
+
+        Protocol(String firstStep, String secondStep, String end) {
+            this.firstStep = firstStep;
+            this.secondStep = secondStep;
+            this.end = end;
+        }
+
+        private String secondStepFailing(String code) {
+            return this == HTTP
+                    ? "{\"type\":\"step_error\",\"step\":1,\"error\":{\"message\":\"no\",\"code\":\"" + code + "\"}}\n"
+                    : "F\2\4no" + (char) (2 * code.length()) + code + "\0";
+        }
+    }
+
     private static final Pattern LENGTH = Pattern.compile("Content-Length: (\\d+)");
 
-    /** A real node's answer to a statement without rows, whether it is the only step or follows BEGIN. */
-    private static final String ANSWER = "{\"baton\":\"0.x\",\"base_url\":null}\n"
-            + "{\"type\":\"step_begin\",\"step\":0,\"cols\":[]}\n"
-            + "{\"type\":\"step_end\",\"affected_row_count\":1,\"last_insert_rowid\":null}\n"
-            + "{\"type\":\"step_begin\",\"step\":1,\"cols\":[]}\n"
-            + "{\"type\":\"step_end\",\"affected_row_count\":1,\"last_insert_rowid\":null}\n";
-
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final Protocol protocol;
 
     /** The bodies of all requests that contained statements. */
     final List<String> requests = new CopyOnWriteArrayList<>();
+
+    /** For each of those requests, whether it began a new stream. */
+    final List<Boolean> onNewStream = new CopyOnWriteArrayList<>();
 
     /** How many of the next requests get only half an answer. */
     final AtomicInteger halfAnswers = new AtomicInteger();
@@ -40,15 +67,16 @@ final class FakeNode implements AutoCloseable {
     /** For each of the next complete answers, the error code of its second step. */
     final Queue<String> errors = new ConcurrentLinkedQueue<>();
 
-    /** Where half an answer ends: after the beginning of its second step. */
-    volatile int half = ANSWER.length() / 2;
+    /** Whether half an answer is only its first byte. Otherwise it ends in the beginning of its second step. */
+    volatile boolean cutsAtOnce;
 
     /** Whether the node stops reading statements, like a hung machine whose receive buffer is full. */
     volatile boolean deaf;
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    FakeNode() throws IOException {
+    FakeNode(Protocol protocol) throws IOException {
+        this.protocol = protocol;
         Thread thread = new Thread(this::accept, "fake-node");
         thread.setDaemon(true);
         thread.start();
@@ -61,7 +89,7 @@ final class FakeNode implements AutoCloseable {
     private void accept() {
         while (!server.isClosed()) {
             try (Socket socket = server.accept()) {
-                while (answer(socket.getInputStream(), socket.getOutputStream())) {
+                while (answerHttp(socket.getInputStream(), socket.getOutputStream())) {
                     // answer the next request
                 }
             } catch (IOException e) {
@@ -71,7 +99,7 @@ final class FakeNode implements AutoCloseable {
     }
 
     /** Answers one request. The node serves one connection at a time, since the driver has only one. */
-    private boolean answer(InputStream in, OutputStream out) throws IOException {
+    private boolean answerHttp(InputStream in, OutputStream out) throws IOException {
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
             int next = in.read();
@@ -80,30 +108,62 @@ final class FakeNode implements AutoCloseable {
             }
             head.append((char) next);
         }
-        Matcher length = LENGTH.matcher(head);
-        boolean hasBody = length.find();
-        if (hasBody && deaf) {
-            awaitClose();
+        if (protocol == Protocol.FRAMES && head.indexOf("Upgrade: lightraft") >= 0) {
+            write(out, "HTTP/1.1 101\r\n\r\n");
+            answerFrames(new DataInputStream(in), out);
             return false;
         }
-        String body = hasBody ? new String(in.readNBytes(Integer.parseInt(length.group(1))), ISO_8859_1) : "";
-        boolean cut = !body.isEmpty() && halfAnswers.get() > 0;
-        if (!body.isEmpty()) {
-            requests.add(body);
+        Matcher length = LENGTH.matcher(head);
+        if (!length.find()) {
+            write(out, "HTTP/1.1 200\r\nContent-Length: 2\r\n\r\nok");
+            return true;
         }
-        if (cut) {
-            halfAnswers.decrementAndGet();
+        String body = readBody(in, Integer.parseInt(length.group(1)));
+        onNewStream.add(body.contains("\"baton\":null"));
+        return answer(body, out);
+    }
+
+    private void answerFrames(DataInputStream in, OutputStream out) throws IOException {
+        boolean isNew = true;
+        boolean open = true;
+        while (open) {
+            boolean hasStatements = in.readByte() == 'Q';
+            int length = in.readInt();
+            if (hasStatements) {
+                String body = readBody(in, length);
+                onNewStream.add(isNew);
+                isNew = false;
+                open = answer(body, out);
+            } else {
+                in.skipNBytes(length);
+                write(out, "Y\1");
+            }
         }
-        String answer = body.isEmpty() ? "ok" : ANSWER;
-        if (!body.isEmpty() && !cut && !errors.isEmpty()) {
-            answer = ANSWER.substring(0, ANSWER.lastIndexOf("{\"type\":\"step_begin"))
-                    + "{\"type\":\"step_error\",\"step\":1,\"error\":{\"message\":\"no\",\"code\":\"%s\"}}\n"
-                            .formatted(errors.remove());
+    }
+
+    private String readBody(InputStream in, int length) throws IOException {
+        if (deaf) {
+            awaitClose();
+            throw new IOException("the test is over");
         }
-        out.write(("HTTP/1.1 200\r\nContent-Length: " + answer.length() + "\r\n\r\n"
-                        + (cut ? answer.substring(0, half) : answer))
-                .getBytes(ISO_8859_1));
+        return new String(in.readNBytes(length), ISO_8859_1);
+    }
+
+    /** Answers a request with statements, and returns whether the answer was complete. */
+    private boolean answer(String body, OutputStream out) throws IOException {
+        requests.add(body);
+        boolean cut = halfAnswers.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+        String second = cut || errors.isEmpty() ? protocol.secondStep : protocol.secondStepFailing(errors.remove());
+        String answer = protocol.firstStep + second + protocol.end;
+        String head =
+                protocol == Protocol.HTTP ? "HTTP/1.1 200\r\nContent-Length: " + answer.length() + "\r\n\r\n" : "";
+        int half = cutsAtOnce ? 1 : protocol.firstStep.length() + 2;
+        write(out, head + (cut ? answer.substring(0, half) : answer));
         return !cut;
+    }
+
+    private static void write(OutputStream out, String bytes) throws IOException {
+        out.write(bytes.getBytes(ISO_8859_1));
     }
 
     private void awaitClose() {

@@ -14,9 +14,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests what the driver retries and what it reports when a node dies in the middle of its answer. */
+@ParameterizedClass
+@EnumSource(FakeNode.Protocol.class)
 class LostAnswerTests {
+
+    @Parameter
+    private FakeNode.Protocol protocol;
 
     private FakeNode node;
     private Connection connection;
@@ -25,7 +33,7 @@ class LostAnswerTests {
     @BeforeEach
     void connect() throws Exception {
         new Driver(); // loading the class registers the driver
-        node = new FakeNode();
+        node = new FakeNode(protocol);
         connect("");
     }
 
@@ -46,7 +54,7 @@ class LostAnswerTests {
 
     @Test
     void aReadIsSentAgainIfNothingOfItHasCome() throws Exception {
-        node.half = 1;
+        node.cutsAtOnce = true;
         node.halfAnswers.set(1);
         statement.execute("SELECT 1");
         assertThat(node.requests).hasSize(2);
@@ -102,7 +110,7 @@ class LostAnswerTests {
 
     @Test
     void theBeginningOfATransactionIs() throws Exception {
-        node.half = 1;
+        node.cutsAtOnce = true;
         connection.setAutoCommit(false);
         node.halfAnswers.set(1);
         statement.execute("INSERT INTO t VALUES(1)");
@@ -141,7 +149,7 @@ class LostAnswerTests {
         node.halfAnswers.set(1);
         connection.commit();
         assertThat(node.requests).hasSize(3);
-        assertThat(node.requests.get(1)).contains("COMMIT", "\"baton\":\"0.x\"");
-        assertThat(node.requests.get(2)).contains("COMMIT", "\"baton\":null");
+        assertThat(node.requests.subList(1, 3)).allMatch(request -> request.contains("COMMIT"));
+        assertThat(node.onNewStream).containsExactly(true, false, true);
     }
 }

@@ -32,7 +32,7 @@ final class LocalReply extends ReplyReader implements StepSink {
 
     private record Failed(int step, ServerError error) {}
 
-    private record End(@Nullable ServerError refusal) {}
+    private record End(@Nullable ServerError refusal, boolean inTransaction) {}
 
     private final LocalStream stream;
     private final Call call;
@@ -104,8 +104,8 @@ final class LocalReply extends ReplyReader implements StepSink {
     }
 
     /** @param refusal why the whole request was refused, or null for a normal end */
-    void end(@Nullable HranaError refusal) {
-        collected.add(new End(refusal == null ? null : convert(refusal)));
+    void end(@Nullable HranaError refusal, boolean isInTransaction) {
+        collected.add(new End(refusal == null ? null : convert(refusal), isInTransaction));
         try {
             handOver();
         } catch (IOException e) {
@@ -201,10 +201,14 @@ final class LocalReply extends ReplyReader implements StepSink {
             step = failed.step;
             error = failed.error;
             return Part.FAILURE;
-        } else if (part instanceof End end && end.refusal != null) {
-            throw new RefusedException(end.refusal);
+        } else if (part instanceof End end) {
+            if (end.refusal != null) {
+                throw new RefusedException(end.refusal);
+            }
+            inTransaction = end.inTransaction;
+            return Part.END_OF_REPLY;
         }
-        return part instanceof End ? Part.END_OF_REPLY : Part.OTHER;
+        return Part.OTHER;
     }
 
     @Override

@@ -1,10 +1,9 @@
 package io.lightraft.embedded;
 
 import io.lightraft.jdbc.hrana.Step;
-import io.lightraft.server.hrana.BatchStep;
 import io.lightraft.server.hrana.ClientStream;
+import io.lightraft.server.hrana.DriverStep;
 import io.lightraft.server.hrana.HranaError;
-import io.lightraft.server.hrana.request.Condition;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Statement;
@@ -38,41 +37,24 @@ final class LocalSession {
 
     /** Starts running statements, and returns without waiting for them. */
     void run(List<Step> steps, ReadOptions reading, @Nullable String key, LocalReply reply) {
-        submit(reply, () -> {
-            List<BatchStep> batch = new ArrayList<>(steps.size());
-            for (Step step : steps) {
-                batch.add(new BatchStep(condition(step.when(), batch.size() - 1), () -> statement(step), true));
-            }
-            stream.run(batch, reading, key, reply);
-        });
+        List<DriverStep> batch = new ArrayList<>(steps.size());
+        for (Step step : steps) {
+            batch.add(new DriverStep(when(step), new Statement(step.sql(), step.values(), Map.of())));
+        }
+        submit(reply, () -> stream.run(batch, reading, key, reply));
     }
 
-    private Statement statement(Step step) {
-        List<@Nullable Object> values = new ArrayList<>(step.values());
-        values.replaceAll(value -> value instanceof Double number && number.isNaN() ? null : value);
-        Integer stored = step.storedId();
-        return new Statement(stored == null ? step.sql() : stream.text(null, stored), values, Map.of());
-    }
-
-    private static @Nullable Condition condition(Step.When when, int before) {
-        return switch (when) {
-            case ALWAYS -> null;
-            case AFTER_SUCCESS -> new Condition.Ok(before);
-            case AFTER_FAILURE -> new Condition.Not(new Condition.Ok(before));
-            case OUTSIDE_TRANSACTION -> new Condition.IsAutocommit();
+    private static DriverStep.When when(Step step) {
+        return switch (step.when()) {
+            case ALWAYS -> DriverStep.When.ALWAYS;
+            case AFTER_SUCCESS -> DriverStep.When.AFTER_SUCCESS;
+            case AFTER_FAILURE -> DriverStep.When.AFTER_FAILURE;
         };
     }
 
     /** Sends the columns of a statement to the reply, without running the statement. */
     void describe(String sql, ReadOptions reading, LocalReply reply) {
-        submit(reply, () -> {
-            try {
-                reply.columns(0, stream.describe(sql, reading).columns());
-                reply.done(0, null);
-            } catch (RuntimeException e) {
-                reply.failed(0, stream.error(e));
-            }
-        });
+        submit(reply, () -> stream.describe(sql, reading, reply));
     }
 
     private void submit(LocalReply reply, Request request) {
@@ -93,6 +75,7 @@ final class LocalSession {
         } catch (Error e) { // usually out of memory; the waiting program must be told
             refusal = stream.error(new IllegalStateException(e));
         }
+        boolean inTransaction = stream.hasOpenTransaction();
         boolean last;
         synchronized (this) {
             running = false;
@@ -101,16 +84,12 @@ final class LocalSession {
         if (last) {
             finish();
         }
-        reply.end(refusal);
+        reply.end(refusal, inTransaction);
     }
 
     private void finish() {
         stream.end();
         ended.complete(null);
-    }
-
-    void store(int id, String sql) {
-        stream.store(id, sql);
     }
 
     /** Cancels the running request. May be called from any thread. */

@@ -9,7 +9,6 @@ import io.lightraft.jdbc.hrana.NodeException;
 import io.lightraft.jdbc.hrana.NodeException.Reason;
 import io.lightraft.jdbc.hrana.RefusedException;
 import io.lightraft.jdbc.hrana.ReplyReader;
-import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
@@ -112,21 +111,7 @@ final class LocalStream implements HranaStream {
         LocalSession now = session();
         LocalReply answer = begin(call, true);
         now.describe(sql, reading(call), answer);
-        answer.nextStep();
-        ServerError error = answer.error();
-        List<Column> columns = answer.columns();
-        while (answer.nextStep()) {
-            // There is only one step.
-        }
-        if (error != null) {
-            throw new RefusedException(error);
-        }
-        return columns;
-    }
-
-    @Override
-    public void store(int id, String sql, Call call) throws IOException {
-        session().store(id, sql);
+        return answer.describedColumns();
     }
 
     @Override

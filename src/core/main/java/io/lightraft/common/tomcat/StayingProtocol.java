@@ -62,6 +62,10 @@ public final class StayingProtocol extends Http11NioProtocol {
         endpoint.failedHandshakes = listener;
     }
 
+    public UpgradedConnections upgraded() {
+        return endpoint.upgraded;
+    }
+
     /** Sets whether to delay closing a connection until its client has had time to read the response. */
     void setLingering(boolean lingering) {
         endpoint.lingering = lingering;
@@ -69,6 +73,7 @@ public final class StayingProtocol extends Http11NioProtocol {
 
     private static final class Endpoint extends NioEndpoint {
 
+        private final UpgradedConnections upgraded = new UpgradedConnections(this);
         private volatile int stayMillis = DEFAULT_STAY_MILLIS;
         private volatile boolean lingering;
         private volatile BiConsumer<String, IOException> failedHandshakes = (client, failure) -> {};
@@ -76,9 +81,11 @@ public final class StayingProtocol extends Http11NioProtocol {
         @Override
         public void startInternal() throws Exception {
             super.startInternal();
-            // The task ends with Tomcat's executor.
+            // The tasks end with Tomcat's executor.
             int pause = IdleConnections.POLL_MILLIS;
             RepeatedTask.start(getUtilityExecutor(), new IdleConnections(this), pause, pause);
+            int sweep = UpgradedConnections.SWEEP_MILLIS;
+            RepeatedTask.start(getUtilityExecutor(), upgraded::sweep, sweep, sweep);
         }
 
         /** Creates the threads as Tomcat does, with a larger stack, because requests run SQL. */

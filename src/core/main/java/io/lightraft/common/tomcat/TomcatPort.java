@@ -81,6 +81,9 @@ public final class TomcatPort implements AutoCloseable {
         tomcat.setConnector(connector);
         context = (StandardContext) tomcat.addContext("", null);
         context.setWorkDir(directory);
+        context.addServletContainerInitializer(
+                (types, starting) -> starting.setAttribute(UpgradedConnections.ATTRIBUTE, protocol.upgraded()),
+                Set.of());
         context.setParentClassLoader(TomcatPort.class.getClassLoader());
         context.setDelegate(true);
         // These checks look for leaks of applications that are redeployed, which never happens here.
@@ -171,6 +174,7 @@ public final class TomcatPort implements AutoCloseable {
 
     private boolean isBusy() {
         return context.getInProgressAsyncCount() > 0
+                || protocol.upgraded().isAnswering()
                 || Stream.of(context.findChildren())
                         .anyMatch(servlet ->
                                 servlet instanceof StandardWrapper wrapper && wrapper.getCountAllocated() > 0);
@@ -185,6 +189,8 @@ public final class TomcatPort implements AutoCloseable {
             tomcat.destroy();
         } catch (LifecycleException e) {
             log.debug("failed to close a port", e);
+        } finally {
+            protocol.upgraded().destroyAll();
         }
     }
 }

@@ -31,23 +31,15 @@ final class BatchRun implements Condition.Progress {
 
     private final ClientStream stream;
     private final Session session;
-    private final List<BatchStep> steps;
+    private final List<? extends BatchStep> steps;
     private final StepSink sink;
     private final BitSet succeeded = new BitSet();
 
     BatchRun(ClientStream stream, Batch batch, StepSink sink) {
-        this(
-                stream,
-                batch.steps().stream()
-                        .map(step -> new BatchStep(
-                                step.condition(),
-                                () -> stream.given(step.stmt()),
-                                step.stmt().wantsRows()))
-                        .toList(),
-                sink);
+        this(stream, JsonStep.allOf(stream, batch), sink);
     }
 
-    BatchRun(ClientStream stream, List<BatchStep> steps, StepSink sink) {
+    BatchRun(ClientStream stream, List<? extends BatchStep> steps, StepSink sink) {
         this.steps = steps;
         this.stream = stream;
         this.sink = sink;
@@ -69,7 +61,24 @@ final class BatchRun implements Condition.Progress {
         for (int i = 0; i < steps.size(); i++) {
             queued.add(new QueuedStep(i));
         }
-        new StatementQueue(stream.engine, session, stream.options::reading).runAll(queued);
+        if (mayGroup(queued)) {
+            new StatementQueue(stream.engine, session, stream.options::reading).runAll(queued);
+        } else {
+            for (QueuedStep step : queued) {
+                step.runAlone();
+            }
+        }
+    }
+
+    /** Whether any steps could run together. BEGIN and a single statement can't, but a key has to cover both. */
+    private boolean mayGroup(List<QueuedStep> queued) {
+        for (int i = 1; i < steps.size(); i++) {
+            boolean followsBegin = i == 1 && queued.get(0).isBegin() && !stream.hasKey();
+            if (steps.get(i).followsSuccess(i) && !followsBegin) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A step, which passes its answer on to the sink. */
@@ -77,11 +86,30 @@ final class BatchRun implements Condition.Progress {
 
         private final int index;
         private final BatchStep step;
+        private @Nullable Statement given;
         private @Nullable ParsedStatement parsed;
+        private boolean answered;
 
         QueuedStep(int index) {
             this.index = index;
             step = steps.get(index);
+        }
+
+        void runAlone() throws IOException {
+            try {
+                if (takeTurn()) {
+                    stream.engine.run(session, given(), stream.options.reading(), this);
+                }
+            } catch (RuntimeException | OutOfMemoryError e) {
+                if (answered) {
+                    throw e;
+                }
+                report(e);
+            }
+        }
+
+        boolean isBegin() {
+            return isValid() && parsed().control().isBegin();
         }
 
         @Override
@@ -94,14 +122,15 @@ final class BatchRun implements Condition.Progress {
 
         @Override
         public Statement given() {
-            return step.statement().get();
+            if (given == null) {
+                given = step.statement();
+            }
+            return given;
         }
 
         @Override
         public Dependency dependency() {
-            return step.condition() instanceof Condition.Ok ok && ok.step() == index - 1 && isValid()
-                    ? Dependency.SUCCESS
-                    : Dependency.ANSWER;
+            return step.followsSuccess(index) && isValid() ? Dependency.SUCCESS : Dependency.ANSWER;
         }
 
         private boolean isValid() {
@@ -115,8 +144,7 @@ final class BatchRun implements Condition.Progress {
 
         @Override
         public boolean takeTurn() throws IOException {
-            Condition condition = step.condition();
-            if (condition != null && !condition.holds(BatchRun.this)) {
+            if (!step.isDue(index, BatchRun.this)) {
                 return false;
             }
             if (parsed().control().kind() == Kind.ROLLBACK && stream.isInTransaction() && isAutocommit()) {
@@ -155,11 +183,13 @@ final class BatchRun implements Condition.Progress {
             boolean inserts = head.verb().equals("INSERT") || head.verb().equals("REPLACE");
             sink.done(head.countsRows() ? rowsAffected : 0, inserts ? session.lastInsertRowid() : null);
             succeeded.set(index);
+            answered = true;
         }
 
         @Override
         public void failed(int code, String message) throws IOException {
             sink.failed(index, HranaError.of(code, message));
+            answered = true;
         }
 
         @Override

@@ -1,14 +1,25 @@
 package io.lightraft.server.hrana;
 
-import io.lightraft.server.hrana.request.Condition;
+import io.lightraft.server.hrana.request.Condition.Progress;
 import io.lightraft.sql.command.Statement;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/**
- * A step of a batch, from a request's JSON or from the driver in this process.
- *
- * @param condition null if the step always runs
- * @param statement supplies the statement, or throws the error with which the step fails
- */
-public record BatchStep(@Nullable Condition condition, Supplier<Statement> statement, boolean wantsRows) {}
+/** A statement of a request, with the condition on which it runs. */
+interface BatchStep {
+
+    /**
+     * Returns the statement as the client wrote it.
+     *
+     * @throws HranaException with the error with which the step fails
+     */
+    Statement statement();
+
+    /** Whether the step runs, now that those before it are answered. */
+    boolean isDue(int index, Progress progress);
+
+    /** Whether its only condition is the success of the step before, so that the two can be sent together. */
+    boolean followsSuccess(int index);
+
+    default boolean wantsRows() {
+        return true;
+    }
+}

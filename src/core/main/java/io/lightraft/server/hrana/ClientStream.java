@@ -3,7 +3,6 @@ package io.lightraft.server.hrana;
 import io.lightraft.server.hrana.request.Stmt;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
-import io.lightraft.sql.api.Description;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
@@ -30,6 +29,7 @@ public final class ClientStream {
     private final Map<Integer, String> texts = new HashMap<>();
     private final @Nullable HranaException expiredError;
     private boolean begun;
+    private boolean hasKey;
     /** The options of the current request. */
     RequestOptions options = RequestOptions.NONE;
 
@@ -76,22 +76,37 @@ public final class ClientStream {
     }
 
     /**
-     * Runs the steps of a batch.
+     * Runs the steps of a request from the driver.
      *
      * @param key the idempotency key, by which a repeated write is recognized; null for none
      * @throws IOException if the sink throws it; the stream has to be ended then
      */
-    public void run(List<BatchStep> steps, ReadOptions reading, @Nullable String key, StepSink sink)
+    public void run(List<DriverStep> steps, ReadOptions reading, @Nullable String key, StepSink sink)
             throws IOException {
         options = new RequestOptions(reading, true);
-        session.useKey(key);
+        useKey(key);
         new BatchRun(this, steps, sink).runSteps();
     }
 
-    /** Describes a statement's parameters and columns, without running it. Failures are thrown; see {@link #error}. */
-    public Description describe(String sql, ReadOptions reading) throws IOException {
+    /** Sets the idempotency key of the request that begins; null for none. */
+    void useKey(@Nullable String key) {
+        hasKey = key != null;
+        session.useKey(key);
+    }
+
+    boolean hasKey() {
+        return hasKey;
+    }
+
+    /** Gives the sink the columns of a statement, as a step without rows. The statement doesn't run. */
+    public void describe(String sql, ReadOptions reading, StepSink sink) throws IOException {
         options = new RequestOptions(reading, true);
-        return engine.describe(session, single(sql), reading);
+        try {
+            sink.columns(0, engine.describe(session, single(sql), reading).columns());
+            sink.done(0, null);
+        } catch (RuntimeException e) {
+            sink.failed(0, error(e));
+        }
     }
 
     /** Converts a failure to the error that the client gets. */
@@ -130,8 +145,13 @@ public final class ClientStream {
         return begun || session.isInTransaction();
     }
 
+    /** Whether the engine has a transaction open for the stream. */
+    public boolean hasOpenTransaction() {
+        return session.isInTransaction();
+    }
+
     /** Stores an SQL text, so that later statements can refer to it by this id. */
-    public void store(int id, String sql) {
+    void store(int id, String sql) {
         texts.put(id, sql);
     }
 
@@ -153,7 +173,7 @@ public final class ClientStream {
      *
      * @throws HranaException unless there is either a text or the id of a stored text
      */
-    public String text(@Nullable String sql, @Nullable Integer id) {
+    String text(@Nullable String sql, @Nullable Integer id) {
         if (expiredError != null) {
             throw expiredError;
         }

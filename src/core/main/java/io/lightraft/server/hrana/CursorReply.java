@@ -23,6 +23,7 @@ final class CursorReply implements ReplyWriter, StepSink {
     private final ClientStream stream;
     private final Supplier<Leadership> leadership;
     private @Nullable String portableBaton;
+    private boolean mayDeferCommit;
 
     CursorReply(
             HranaRequestBody body,
@@ -43,13 +44,11 @@ final class CursorReply implements ReplyWriter, StepSink {
         json.writeStringProperty("baton", nextBaton);
         json.writeNullProperty("base_url");
         json.writeEndObject();
-        boolean usedLeader = stream.session.isInLeaderTransaction();
+        DriverHints hints = new DriverHints(stream, leadership);
         batch.runSteps();
-        if (usedLeader
-                && stream.options.driver()
-                && !stream.isInTransaction()
-                && !leadership.get().isLeader()) {
-            portableBaton = PortableBaton.of(stream.session.state());
+        if (stream.options.driver()) {
+            portableBaton = hints.portableBaton();
+            mayDeferCommit = hints.mayDeferCommit();
         }
     }
 
@@ -96,10 +95,7 @@ final class CursorReply implements ReplyWriter, StepSink {
         json.writeNullProperty("replication_index");
         if (portableBaton != null) {
             json.writeStringProperty("portable_baton", portableBaton);
-        } else if (stream.options.driver()
-                && stream.session.hasOnlyRead()
-                // Elsewhere the COMMIT is needed, to offer the move.
-                && (!stream.session.isInLeaderTransaction() || leadership.get().isLeader())) {
+        } else if (mayDeferCommit) {
             json.writeBooleanProperty("may_defer_commit", true);
         }
         json.writeEndObject();

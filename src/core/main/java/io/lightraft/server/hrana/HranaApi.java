@@ -6,6 +6,7 @@ import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.NodeClient;
+import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.SqlEngine;
@@ -18,6 +19,7 @@ import org.springframework.web.HttpRequestHandler;
 public final class HranaApi implements AutoCloseable {
 
     private final ClientStreams streams;
+    private final FrameEndpoint frames;
     private final List<Route> routes;
 
     /**
@@ -34,8 +36,10 @@ public final class HranaApi implements AutoCloseable {
             Supplier<Leadership> leadership,
             BodyReader bodies,
             ClientWatch clients,
-            NodeClient nodes) {
+            NodeClient nodes,
+            Login login) {
         streams = new ClientStreams(engine, node);
+        frames = new FrameEndpoint(streams, status, leadership, bodies, clients, login);
         StreamForwarding forwarding = new StreamForwarding(status, nodes, clients);
         HttpRequestHandler pipeline =
                 new StreamHandler(PipelineReply::new, "application/json", true, streams, forwarding, bodies, clients);
@@ -61,6 +65,7 @@ public final class HranaApi implements AutoCloseable {
                 new Route("/v2/pipeline", UserRole.READ, pipeline),
                 new Route("/v3/pipeline", UserRole.READ, pipeline),
                 new Route("/v3/cursor", UserRole.READ, cursor),
+                new Route(Frames.PATH, UserRole.READ, frames),
                 // Any method but POST comes from a person with a browser, or from a health check.
                 new Route(
                         "/",
@@ -80,9 +85,9 @@ public final class HranaApi implements AutoCloseable {
         return routes;
     }
 
-    /** How many streams wait for their next request. */
+    /** How many streams wait for their next request, or belong to a connection of the driver. */
     public int openStreams() {
-        return streams.count();
+        return streams.count() + frames.openSessions.get();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lightraft.server.hrana;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.server.BodyReader;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.SqlErrors;
@@ -39,6 +40,10 @@ public record HranaError(
 
     static HranaError blocked(String message) {
         return new HranaError(message, BLOCKED);
+    }
+
+    static HranaError tooLong(BodyReader.BodyTooLongException failure) {
+        return new HranaError(String.valueOf(failure.getMessage()), "REQUEST_TOO_LONG");
     }
 
     static HranaError ofArguments(String message) {

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.DatabindException;
@@ -39,21 +37,11 @@ final class Json {
      * @throws HranaException if the body is invalid
      */
     static HranaRequestBody readRequest(byte[] body) {
-        HranaRequestBody batch = readBatch(body);
-        return batch != null ? batch : read(body, HranaRequestBody.class);
-    }
-
-    /** Parses a body in the driver's form, or returns null. */
-    static @Nullable HranaRequestBody readBatch(byte[] body) {
-        try (JsonParser json = LargeJson.FACTORY.createParser(ObjectReadContext.empty(), body)) {
-            return BatchParser.parse(json);
-        } catch (JacksonException e) {
-            return null; // an unknown encoding
-        }
+        return read(body, HranaRequestBody.class);
     }
 
     /**
-     * Parses a request body by data binding.
+     * Parses a request body.
      *
      * @throws HranaException if the body is not JSON of that type
      */

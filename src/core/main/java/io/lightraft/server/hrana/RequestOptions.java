@@ -56,6 +56,19 @@ record RequestOptions(ReadOptions reading, boolean driver) {
     }
 
     /**
+     * Returns the read level with that name.
+     *
+     * @throws HranaException if there is none
+     */
+    static ReadLevel level(String name) {
+        try {
+            return ReadLevel.valueOf(name.toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw new HranaException("level must be one of none, weak, auto, linearizable, strong.", "ARGS_INVALID");
+        }
+    }
+
+    /**
      * Returns a parameter of the URL, or null if there is none.
      *
      * @throws HranaException if any parameter of the URL can't be decoded

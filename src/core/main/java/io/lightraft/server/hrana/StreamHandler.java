@@ -73,10 +73,7 @@ record StreamHandler(
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone
         } catch (BodyReader.BodyTooLongException e) {
-            refuse(
-                    response,
-                    HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE,
-                    new HranaError(String.valueOf(e.getMessage()), "REQUEST_TOO_LONG"));
+            refuse(response, HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE, HranaError.tooLong(e));
         } catch (RuntimeException e) {
             if (response.isCommitted()) {
                 throw e;
@@ -115,7 +112,7 @@ record StreamHandler(
             HranaRequestBody body, ClientStream stream, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         User.applyTo(stream.session, request);
-        stream.session.useKey(request.getHeader(RequestOptions.KEY_HEADER));
+        stream.useKey(request.getHeader(RequestOptions.KEY_HEADER));
         boolean closes = !keepsStreams || body.closes() || stream.isOver();
         String nextBaton = streams.newBaton();
         boolean kept = false;

@@ -116,6 +116,7 @@ public final class HttpListener implements AutoCloseable {
      */
     public void stopAccepting() {
         server.protocol().setMaxKeepAliveRequests(1);
+        server.protocol().upgraded().beginStopping();
         server.protocol().closeServerSocketGraceful();
     }
 
@@ -124,14 +125,18 @@ public final class HttpListener implements AutoCloseable {
         try {
             // A client that sends requests without a pause still has to learn that its connection ends.
             long answered = -1;
-            for (int i = 0; i < MAX_DRAIN_POLLS && front.requests() != answered; i++) {
-                answered = front.requests();
+            for (int i = 0; i < MAX_DRAIN_POLLS && requests() != answered; i++) {
+                answered = requests();
                 Thread.sleep(POLL_MILLIS);
             }
             server.drain(timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private long requests() {
+        return front.requests() + server.protocol().upgraded().requests();
     }
 
     @Override

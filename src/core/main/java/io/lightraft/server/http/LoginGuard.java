@@ -1,10 +1,10 @@
 package io.lightraft.server.http;
 
+import io.lightraft.server.access.Credentials;
 import io.lightraft.server.access.Login;
-import io.lightraft.server.access.TooManyLoginsException;
+import io.lightraft.server.access.LoginRefusedException;
 import io.lightraft.server.access.User;
 import io.lightraft.server.access.UserRole;
-import io.lightraft.server.access.UsersUnknownException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -27,46 +27,33 @@ record LoginGuard(Login login) {
 
     /** Whether the request may go on. If not, it has already been answered. */
     boolean admits(HttpServletRequest request, HttpServletResponse response, UserRole needed) throws IOException {
-        User user = null;
-        if (needed != UserRole.ANYBODY && login.isNeeded()) {
-            String shown = request.getHeader("Authorization");
+        if (needed != UserRole.ANYBODY) {
             try {
-                user = shown == null ? null : login.byHeader(shown, request.getRemoteAddr());
-            } catch (TooManyLoginsException e) {
-                response.setHeader("Retry-After", Integer.toString(e.seconds()));
-                return Refusal.send(response, 429, "TOO_MANY_GUESSES", String.valueOf(e.getMessage()));
-            } catch (UsersUnknownException e) {
-                return Refusal.send(
-                        response,
-                        HttpServletResponse.SC_SERVICE_UNAVAILABLE,
-                        "NO_DATA",
-                        String.valueOf(e.getMessage()));
-            }
-            if (user == null) {
-                if (!SCRIPT.equalsIgnoreCase(request.getHeader("X-Requested-With"))) {
-                    response.setHeader("WWW-Authenticate", "Basic realm=\"lightraft\", charset=\"UTF-8\"");
+                User user = new Credentials(request).admit(login, needed);
+                if (user != null) {
+                    user.remember(request);
                 }
-                return Refusal.send(
-                        response,
-                        HttpServletResponse.SC_UNAUTHORIZED,
-                        "UNAUTHORIZED",
-                        shown == null
-                                ? "log in: send a name and a password (curl -u NAME:PASSWORD), or a token."
-                                : "wrong name, password or token.");
+            } catch (LoginRefusedException e) {
+                return refuse(request, response, e);
             }
-            if (!user.role().includes(needed)) {
-                return Refusal.send(
-                        response,
-                        HttpServletResponse.SC_FORBIDDEN,
-                        "FORBIDDEN",
-                        user.name() + " has the role " + user.role() + ", but this request needs " + needed + ".");
-            }
-            user.remember(request);
         }
         if (needed == UserRole.ADMIN || request.getServletPath().equals("/admin/login")) {
             logCall(request);
         }
         return true;
+    }
+
+    private static boolean refuse(
+            HttpServletRequest request, HttpServletResponse response, LoginRefusedException refusal)
+            throws IOException {
+        if (refusal.retryAfterSeconds() > 0) {
+            response.setHeader("Retry-After", Integer.toString(refusal.retryAfterSeconds()));
+        }
+        boolean asksForLogin = refusal.status() == HttpServletResponse.SC_UNAUTHORIZED;
+        if (asksForLogin && !SCRIPT.equalsIgnoreCase(request.getHeader("X-Requested-With"))) {
+            response.setHeader("WWW-Authenticate", "Basic realm=\"lightraft\", charset=\"UTF-8\"");
+        }
+        return Refusal.send(response, refusal.status(), refusal.code(), String.valueOf(refusal.getMessage()));
     }
 
     /** Logs the call with its raw path: a decoded path could contain spaces, and so fake another user's name. */

@@ -51,7 +51,8 @@ class CrowdedNodeTests {
                         () -> Leadership.UNKNOWN,
                         bodies,
                         clients,
-                        new NodeClient(null))) {
+                        new NodeClient(null),
+                        new Login(TestUsers.of(null)))) {
             List<Route> routes = new ArrayList<>(hrana.routes());
             routes.addAll(HttpApi.routes(
                     node.database,

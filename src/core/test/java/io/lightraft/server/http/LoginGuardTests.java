@@ -59,7 +59,8 @@ class LoginGuardTests extends HttpApiTestBase {
                 () -> Leadership.UNKNOWN,
                 new BodyReader(100_000, new RequestMemory(150_000)),
                 clients,
-                new NodeClient(null));
+                new NodeClient(null),
+                new Login(users));
         List<Route> all = new ArrayList<>(routes);
         all.addAll(hrana.routes());
         listener = new HttpListener("127.0.0.1", 0, NodeId.of(0), guard, new Login(users), clients, all, null);

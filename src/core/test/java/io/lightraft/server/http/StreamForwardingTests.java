@@ -62,7 +62,8 @@ class StreamForwardingTests {
                 () -> Leadership.UNKNOWN,
                 new BodyReader(100_000, new RequestMemory(150_000)),
                 clients,
-                new NodeClient(null));
+                new NodeClient(null),
+                new Login(TestUsers.of(null)));
         listener = new HttpListener(
                 "127.0.0.1",
                 0,

@@ -11,16 +11,27 @@ import org.jspecify.annotations.Nullable;
  * @param authorization the value of the Authorization header, or null for no login
  * @param connectMillis how long to wait for a node's first sign of life
  * @param local a node in this process, which is used without a network connection, or null
+ * @param upgrades whether to try to switch each socket from HTTP to binary frames
  */
 public record ClusterAddress(
         List<Host> hosts,
         @Nullable SSLSocketFactory tls,
         @Nullable String authorization,
         int connectMillis,
-        @Nullable LocalNode local) {
+        @Nullable LocalNode local,
+        boolean upgrades) {
 
     public ClusterAddress {
         hosts = List.copyOf(hosts);
+    }
+
+    public ClusterAddress(
+            List<Host> hosts,
+            @Nullable SSLSocketFactory tls,
+            @Nullable String authorization,
+            int connectMillis,
+            @Nullable LocalNode local) {
+        this(hosts, tls, authorization, connectMillis, local, true);
     }
 
     /**

@@ -21,7 +21,7 @@ public interface HranaStream extends Closeable {
      */
     static HranaStream to(ClusterAddress cluster, String level) {
         LocalNode local = cluster.local();
-        return local == null ? new HttpStream(cluster, level) : local.newStream(level);
+        return local == null ? new RemoteStream(cluster, level) : local.newStream(level);
     }
 
     /**
@@ -56,9 +56,6 @@ public interface HranaStream extends Closeable {
 
     /** Returns the columns of a query without running it. The list is empty for a statement without a result. */
     List<Column> describe(String sql, Call call) throws IOException;
-
-    /** Stores SQL on the node under an id, for {@link Step#stored}. */
-    void store(int id, String sql, Call call) throws IOException;
 
     /** Says that the next request begins a transaction that runs on the leader. */
     default void preferLeader() {}

@@ -22,7 +22,8 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP/1.1 on one socket. Written by hand because neither of the JDK's clients fits. {@code HttpURLConnection} silently
+ * HTTP/1.1 on one socket, until it is upgraded to {@link Frames}.
+ * Written by hand because neither of the JDK's clients fits. {@code HttpURLConnection} silently
  * resends a POST when the node hangs up, which would run an INSERT twice. {@code java.net.http} doesn't, but took ten
  * times as long per call, and starts five threads.
  */
@@ -43,6 +44,7 @@ final class NodeSocket implements Closeable {
     /** How often a request that waits for its answer asks whether to give up. */
     private static final int CHECK_MILLIS = 500;
 
+    private static final int SWITCHING_PROTOCOLS = 101;
     private static final int BUFFER_BYTES = 16 << 10;
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] [0-9]{3}");
 
@@ -55,6 +57,7 @@ final class NodeSocket implements Closeable {
      */
     private final Socket raw;
 
+    private final PatientInput patient;
     private final LineInput in;
 
     /** The end of the request line, and the headers that all requests have. */
@@ -63,6 +66,7 @@ final class NodeSocket implements Closeable {
     private Deadline deadline = Deadline.NONE;
     private long usedNanos = System.nanoTime();
     private boolean answered = true;
+    private boolean upgraded;
 
     /** Whether to stop waiting for the response that has not begun yet. Null to wait as long as the node is alive. */
     private @Nullable BooleanSupplier giveUp;
@@ -72,7 +76,8 @@ final class NodeSocket implements Closeable {
         this.cluster = cluster;
         this.socket = socket;
         this.raw = raw;
-        in = new LineInput(new PatientInput(socket.getInputStream()), BUFFER_BYTES);
+        patient = new PatientInput(socket.getInputStream());
+        in = new LineInput(patient, BUFFER_BYTES);
         commonHead = " HTTP/1.1\r\nHost: " + new ClusterAddress.Host(node.getHostString(), node.getPort())
                 + "\r\nLightraft-Client: jdbc\r\n"
                 + (cluster.authorization() == null ? "" : "Authorization: " + cluster.authorization() + "\r\n");
@@ -116,7 +121,7 @@ final class NodeSocket implements Closeable {
      */
     boolean isUsable() {
         long idleNanos = System.nanoTime() - usedNanos;
-        if (raw.isClosed() || !answered || idleNanos > MAX_IDLE_NANOS) {
+        if (raw.isClosed() || !answered) {
             return false;
         } else if (idleNanos < SURELY_OPEN_NANOS) {
             return true;
@@ -130,6 +135,30 @@ final class NodeSocket implements Closeable {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    boolean wasUsedRecently() {
+        return System.nanoTime() - usedNanos <= MAX_IDLE_NANOS;
+    }
+
+    /** Asks the node to switch to frames. If it declines, the socket still speaks HTTP, unless it was closed. */
+    boolean upgrade(Deadline newDeadline) throws IOException {
+        String headers = "Connection: Upgrade\r\nUpgrade: " + Frames.PROTOCOL + "\r\n";
+        HttpAnswer answer = exchange("GET", Frames.PATH, headers, new byte[0], newDeadline);
+        upgraded = answer.status() == SWITCHING_PROTOCOLS;
+        if (!upgraded) {
+            answer.text();
+        }
+        return upgraded;
+    }
+
+    boolean isUpgraded() {
+        return upgraded;
+    }
+
+    /** Returns the unbuffered input. Nothing is left in HTTP's buffer, since a node only speaks when it is asked. */
+    InputStream frameInput() {
+        return patient;
     }
 
     /** Makes the next request fail if the condition becomes true before its response begins. */
@@ -150,46 +179,63 @@ final class NodeSocket implements Closeable {
                 newDeadline);
     }
 
-    /**
-     * Sends a request and reads the head of its response.
-     *
-     * @throws NodeException if the request was not sent completely, so that it had no effect
-     */
     private HttpAnswer exchange(String method, String path, String headers, byte[] body, Deadline newDeadline)
             throws IOException {
         byte[] request = (method + " " + path + commonHead + headers + "\r\n").getBytes(ISO_8859_1);
         byte[] all = new byte[request.length + body.length];
         System.arraycopy(request, 0, all, 0, request.length);
         System.arraycopy(body, 0, all, request.length, body.length);
+        return exchange(all, all.length, newDeadline, this::answer);
+    }
+
+    /** Reads the beginning of an answer. */
+    interface Head<T> {
+        T read() throws IOException;
+    }
+
+    /**
+     * Sends the first bytes of an array as a request, and waits for its answer to begin.
+     *
+     * @throws NodeException if the request was not sent completely, so that it had no effect
+     */
+    <T> T exchange(byte[] request, int length, Deadline newDeadline, Head<T> head) throws IOException {
         answered = false;
         try {
-            write(all, newDeadline);
+            write(request, length, newDeadline);
         } catch (IOException e) {
             deadline = Deadline.in(cluster.connectMillis()).or(newDeadline);
             try {
-                return answer(); // the node may have refused the rest of the request and said why
+                return head.read(); // the node may have refused the rest of the request and said why
             } catch (IOException silent) {
                 throw new NodeException(Reason.NOT_SENT, "the node closed the connection: " + e.getMessage(), e);
             }
         }
         deadline = newDeadline;
-        return answer();
+        T beginning = head.read();
+        giveUp = null;
+        return beginning;
+    }
+
+    /** Records that the answer has been read to its end, so that the socket is free for the next request. */
+    void markAnswered() {
+        answered = true;
+        usedNanos = System.nanoTime();
     }
 
     /**
      * Writes a request, and closes the socket at the deadline. Socket writes have no timeout of their own, and block if
      * the node doesn't read.
      */
-    private void write(byte[] request, Deadline newDeadline) throws IOException {
-        if (newDeadline.isNone() || request.length <= BUFFER_BYTES) { // a small request fits in the OS buffer
-            socket.getOutputStream().write(request);
+    private void write(byte[] request, int length, Deadline newDeadline) throws IOException {
+        if (newDeadline.isNone() || length <= BUFFER_BYTES) { // a small request fits in the OS buffer
+            socket.getOutputStream().write(request, 0, length);
             return;
         }
         AtomicReference<@Nullable Socket> writing = new AtomicReference<>(raw);
         CompletableFuture.delayedExecutor(newDeadline.remainingMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> hangUp(writing.get()));
         try {
-            socket.getOutputStream().write(request);
+            socket.getOutputStream().write(request, 0, length);
         } finally {
             writing.set(null);
         }
@@ -207,7 +253,6 @@ final class NodeSocket implements Closeable {
 
     private HttpAnswer answer() throws IOException {
         String status = in.line();
-        giveUp = null;
         if (!STATUS_LINE.matcher(status).lookingAt()) {
             throw new IOException(node + " did not send an HTTP response. " + Advice.PORT);
         }
@@ -242,8 +287,8 @@ final class NodeSocket implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
-        raw.close();
+    public void close() {
+        hangUp(raw);
     }
 
     private void probe() throws IOException {
@@ -302,7 +347,7 @@ final class NodeSocket implements Closeable {
          *
          * @param last whether the node closes the connection after this body
          */
-        Body(boolean chunked, long length, boolean last) throws IOException {
+        Body(boolean chunked, long length, boolean last) {
             this.chunked = chunked;
             this.last = last;
             left = length;
@@ -350,12 +395,11 @@ final class NodeSocket implements Closeable {
             }
         }
 
-        private void markDone() throws IOException {
+        private void markDone() {
             done = true;
-            answered = true;
-            usedNanos = System.nanoTime();
+            markAnswered();
             if (last) {
-                close();
+                NodeSocket.this.close();
             }
         }
     }

@@ -23,6 +23,7 @@ final class Nodes {
     private static final long MISTRUST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
+    private static final long NO_UPGRADE_MILLIS = 60_000;
     private static final int SERVICE_UNAVAILABLE = 503;
 
     private static final Map<List<Host>, Nodes> CLUSTERS = new ConcurrentHashMap<>();
@@ -31,6 +32,7 @@ final class Nodes {
     private final AtomicInteger turn = new AtomicInteger();
     private final Map<InetSocketAddress, Long> failedNanos = new ConcurrentHashMap<>();
 
+    private final Map<InetSocketAddress, Deadline> withoutUpgrades = new ConcurrentHashMap<>();
     final LeaderFinder leader = new LeaderFinder(this);
 
     private Nodes(List<Host> hosts) {
@@ -150,6 +152,17 @@ final class Nodes {
     void failed(InetSocketAddress node) {
         failedNanos.keySet().removeIf(old -> !failedLately(old)); // addresses come and go
         failedNanos.put(node, System.nanoTime());
+    }
+
+    /** Records that an upgrade got no answer, so that other connections don't lose that time too. */
+    void stalledUpgrade(InetSocketAddress node) {
+        withoutUpgrades.values().removeIf(Deadline::hasPassed);
+        withoutUpgrades.put(node, Deadline.in(NO_UPGRADE_MILLIS));
+    }
+
+    boolean stallsUpgrades(InetSocketAddress node) {
+        Deadline until = withoutUpgrades.get(node);
+        return until != null && !until.hasPassed();
     }
 
     private boolean failedLately(InetSocketAddress node) {

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.hrana;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -24,9 +25,29 @@ public final class RecordedReply extends ReplyReader {
     private @Nullable Recorded current;
     private @Nullable ServerError firstError;
 
-    /** Reads a reply that is positioned before its first step. */
-    public RecordedReply(ReplyReader reply, HranaStream stream, Call call) throws IOException {
+    private RecordedReply(HranaStream stream, Call call) {
         super(stream, call);
+    }
+
+    /** Reads a reply that is positioned before its first step, unless it is recorded already. */
+    public static RecordedReply of(ReplyReader reply, HranaStream stream, Call call) throws IOException {
+        if (reply instanceof RecordedReply recorded) {
+            return recorded;
+        }
+        RecordedReply recorded = new RecordedReply(stream, call);
+        recorded.record(reply);
+        return recorded;
+    }
+
+    /** Creates a reply with one step that has no rows. */
+    static RecordedReply ofDescription(
+            List<Column> columns, @Nullable ServerError error, HranaStream stream, Call call) {
+        RecordedReply recorded = new RecordedReply(stream, call);
+        recorded.steps.add(new Recorded(0, columns, error, Collections.emptyIterator(), error, 0, null));
+        return recorded;
+    }
+
+    private void record(ReplyReader reply) throws IOException {
         while (reply.nextStep()) {
             ServerError errorAtStart = reply.error;
             Queue<@Nullable Object[]> rows = new ArrayDeque<>();
@@ -43,6 +64,7 @@ public final class RecordedReply extends ReplyReader {
                     reply.insertedRowid));
             firstError = firstError == null ? reply.error : firstError;
         }
+        inTransaction = reply.inTransaction;
     }
 
     public @Nullable ServerError firstError() {

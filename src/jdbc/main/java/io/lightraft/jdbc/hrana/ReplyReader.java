@@ -35,6 +35,8 @@ public abstract class ReplyReader {
 
     protected @Nullable Long insertedRowid;
 
+    protected boolean inTransaction = true;
+
     protected ReplyReader(HranaStream stream, Call call) {
         this.stream = stream;
         this.call = call;
@@ -142,6 +144,29 @@ public abstract class ReplyReader {
      */
     public final @Nullable Long insertedRowid() {
         return insertedRowid;
+    }
+
+    /** Returns false if the node has said that no transaction is open after the request. Valid at the reply's end. */
+    public final boolean isInTransaction() {
+        return inTransaction;
+    }
+
+    /**
+     * Reads the whole reply to a request for a description, and returns its columns.
+     *
+     * @throws RefusedException if the statement can't be prepared
+     */
+    public final List<Column> describedColumns() throws IOException {
+        nextStep();
+        ServerError failure = error;
+        List<Column> described = columns;
+        while (nextStep()) {
+            // There is only one step.
+        }
+        if (failure != null) {
+            throw new RefusedException(failure);
+        }
+        return described;
     }
 
     /** Sets a new deadline for the rest of the reply. The call's own deadline was met when the reply began in time. */

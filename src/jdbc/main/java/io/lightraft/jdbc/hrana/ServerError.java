@@ -32,6 +32,12 @@ public record ServerError(
     public static final ServerError CANCELLED =
             new ServerError("The statement was cancelled.", "SQLITE_INTERRUPT", null);
 
+    /** The node wants a login, and the URL has none. */
+    static final ServerError NO_LOGIN = new ServerError(
+            "authentication required: add user=NAME&password=PASSWORD or token=TOKEN to the URL, or set them as properties.",
+            "UNAUTHORIZED",
+            null);
+
     public static final String NO_STATEMENT = "SQL_NO_STATEMENT";
 
     /** Whether the error is specific to this node, so that another node may run the request. */

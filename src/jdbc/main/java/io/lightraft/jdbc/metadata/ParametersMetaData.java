@@ -1,13 +1,9 @@
 package io.lightraft.jdbc.metadata;
 
 import io.lightraft.jdbc.base.SelfWrapper;
-import io.lightraft.jdbc.text.SqlScanner;
 import java.sql.ParameterMetaData;
 import java.sql.SQLException;
 import java.sql.Types;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Describes the parameters of a statement for JDBC, from its SQL alone. It never asks a node, because programs call it
@@ -15,28 +11,10 @@ import java.util.regex.Pattern;
  */
 public final class ParametersMetaData implements ParameterMetaData, SelfWrapper {
 
-    private static final Pattern NUMBERED = Pattern.compile("\\?[0-9]{1,6}");
-
     private final int count;
 
-    public ParametersMetaData(String sql) {
-        this.count = count(sql);
-    }
-
-    /** Counts the values that a statement needs. {@code ?3} alone needs three, and a repeated name counts once. */
-    private static int count(String sql) {
-        Set<String> names = new HashSet<>();
-        int count = 0;
-        SqlScanner scanner = new SqlScanner(sql);
-        while (scanner.next()) {
-            String token = scanner.isParameter() ? scanner.text() : "";
-            if (token.length() > 1 && NUMBERED.matcher(token).matches()) {
-                count = Math.max(count, Integer.parseInt(token.substring(1)));
-            } else if (token.equals("?") || token.length() > 1 && names.add(token)) {
-                count++;
-            }
-        }
-        return count;
+    public ParametersMetaData(int count) {
+        this.count = count;
     }
 
     private void check(int parameter) throws SQLException {

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.transaction;
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.text.LockingClause;
+import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.Pragmas;
 import io.lightraft.jdbc.text.SqlKind;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class BeginModes {
         if (supported && (concurrent || kind.nests() && !kind.hasConflictedRecently())) {
             return new Choice(key, kind, BeginMode.CONCURRENT, probe);
         }
-        SqlKind first = SqlKind.of(firstSql);
+        SqlKind first = ParsedSql.of(firstSql).kind();
         boolean locks = first == SqlKind.LOCKING_READ
                 ? !LockingClause.isNoWait(firstSql)
                 : first == SqlKind.WRITE || kind.writesSoon();

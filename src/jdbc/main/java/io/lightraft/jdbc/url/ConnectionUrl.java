@@ -73,7 +73,8 @@ public final class ConnectionUrl {
                         : null,
                 authorization(),
                 (int) number(Property.CONNECT_TIMEOUT),
-                local);
+                local,
+                get(Property.PROTOCOL).equals("auto"));
     }
 
     private void readQuery(String query) throws SQLException {

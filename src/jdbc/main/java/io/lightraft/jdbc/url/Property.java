@@ -32,7 +32,8 @@ public enum Property {
             "false",
             "true|false",
             "Whether auto-commit writes get an idempotency key and are retried if the response is lost"),
-    FOREIGN_KEYS("on", "on|off|true|false", "Whether foreign keys are enforced");
+    FOREIGN_KEYS("on", "on|off|true|false", "Whether foreign keys are enforced"),
+    PROTOCOL("auto", "auto|http", "auto switches from HTTP to a faster binary protocol where it can. http never does");
 
     private final String defaultValue;
     private final String choices;

@@ -33,7 +33,8 @@ public final class Parameters {
         } else if (value instanceof Integer || value instanceof Short || value instanceof Byte) {
             return ((Number) value).longValue();
         } else if (value instanceof Double || value instanceof Float) {
-            return ((Number) value).doubleValue();
+            double real = ((Number) value).doubleValue();
+            return Double.isNaN(real) ? null : real; // as in SQLite
         } else if (value instanceof byte[] bytes) {
             return bytes.clone();
         } else if (value instanceof Blob blob) {

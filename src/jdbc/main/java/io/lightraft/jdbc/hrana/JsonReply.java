@@ -9,19 +9,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The reply of a node over HTTP, parsed from JSON as it arrives. */
-final class HttpReply extends ReplyReader {
+final class JsonReply extends ReplyReader {
 
-    private final HttpStream stream;
+    private final NetworkStream stream;
+    private final NodeSocket socket;
     private final JsonReader json;
     private final Call call;
+    private final int probeStep;
 
-    HttpReply(HttpStream stream, InputStream body, Call call) throws IOException {
+    /** @param probeStep the step that the encoding has added, to learn whether a transaction is open */
+    JsonReply(NetworkStream stream, NodeSocket socket, InputStream body, int probeStep, Call call) throws IOException {
         super(stream, call);
+        this.socket = socket;
+        this.probeStep = probeStep;
         this.stream = stream;
         this.json = new JsonReader(body);
         this.call = call;
         Map<?, ?> first = line();
-        stream.goesOnWith((String) first.get("baton"));
+        stream.state.baton = (String) first.get("baton");
     }
 
     @Override
@@ -35,10 +40,10 @@ final class HttpReply extends ReplyReader {
             switch (name) {
                 case "type" -> type = json.string();
                 case "step" -> step = ((Number) valueOr(json.value(), 0L)).intValue();
-                case "portable_baton" -> stream.mayMoveWith(json.string());
+                case "portable_baton" -> stream.state.portableBaton = json.string();
                 case "may_defer_commit" -> {
                     json.value();
-                    stream.mayDeferCommit();
+                    stream.state.mayDeferCommit = true;
                 }
                 case "cols" -> columns = readColumns();
                 case "error" -> error = ServerError.of(json.value());
@@ -52,7 +57,16 @@ final class HttpReply extends ReplyReader {
                             ? new ServerError("the node rejected the request without giving a reason", "", null)
                             : all);
         }
-        return type.equals("step_begin") ? Part.BEGIN : type.equals("step_error") ? Part.FAILURE : Part.OTHER;
+        if (step == probeStep) {
+            inTransaction &= error == null || !error.is(ServerError.NO_STATEMENT);
+            error = null;
+            return Part.OTHER;
+        }
+        return switch (type) {
+            case "step_begin" -> Part.BEGIN;
+            case "step_error" -> Part.FAILURE;
+            default -> Part.OTHER;
+        };
     }
 
     private List<Column> readColumns() throws IOException {
@@ -129,6 +143,6 @@ final class HttpReply extends ReplyReader {
 
     @Override
     public void deadline(Deadline deadline) {
-        stream.deadline(deadline);
+        socket.deadline(deadline);
     }
 }

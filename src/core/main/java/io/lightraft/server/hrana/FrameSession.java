@@ -1,0 +1,188 @@
+package io.lightraft.server.hrana;
+
+import io.lightraft.common.tomcat.UpgradedConnection;
+import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.server.BodyReader;
+import io.lightraft.server.RequestMemory;
+import io.lightraft.server.access.Credentials;
+import io.lightraft.server.access.LoginRefusedException;
+import io.lightraft.server.access.User;
+import io.lightraft.server.access.UserRole;
+import io.lightraft.sql.api.ReadLevel;
+import io.lightraft.sql.api.ReadOptions;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the frames of one connection, as {@link StreamHandler} answers Hrana's requests. The stream needs no baton:
+ * it ends with the connection, and the connection ends when a request is refused.
+ */
+final class FrameSession implements UpgradedConnection.Handler {
+
+    private static final long IDLE_MILLIS = Duration.ofMinutes(1).toMillis();
+
+    /** The transaction has its own, shorter limit. The connection stays, to tell the client what became of it. */
+    private static final long IDLE_IN_TRANSACTION_MILLIS = Duration.ofHours(1).toMillis();
+
+    /** The longest timeout that JDBC can express. */
+    private static final long MAX_TIMEOUT_MILLIS = Integer.MAX_VALUE * 1_000L;
+
+    private final FrameEndpoint node;
+    private final UpgradedConnection connection;
+    private final Credentials credentials;
+    private final FrameWriter reply;
+    private final ByteBuffer lengthField = ByteBuffer.allocate(Integer.BYTES);
+
+    /** Null until the first frame. */
+    private volatile @Nullable ClientStream stream;
+
+    private ReadLevel level = ReadLevel.LINEARIZABLE;
+
+    FrameSession(FrameEndpoint node, UpgradedConnection connection, Credentials credentials) {
+        this.node = node;
+        this.connection = connection;
+        this.credentials = credentials;
+        reply = new FrameWriter(connection);
+    }
+
+    @Override
+    public boolean answer(byte type) throws IOException {
+        try (RequestMemory.Share memory = node.bodies.share(ReadOptions.DEFAULT.timeout())) {
+            FrameReader request = read(memory);
+            ClientStream opened = stream;
+            if (opened == null) {
+                open(type, request);
+                return true;
+            }
+            return answer(opened, type, request, memory);
+        } catch (LoginRefusedException e) {
+            reply.refuse(new HranaError(String.valueOf(e.getMessage()), e.code()));
+        } catch (BodyReader.BodyTooLongException e) {
+            reply.refuse(HranaError.tooLong(e));
+        } catch (RuntimeException e) {
+            if (reply.isPartlySent()) {
+                throw e;
+            }
+            reply.refuse(HranaError.of(e));
+        }
+        return false;
+    }
+
+    private FrameReader read(RequestMemory.Share memory) throws IOException {
+        connection.read(lengthField.array());
+        int length = node.bodies.claim(Integer.toUnsignedLong(lengthField.getInt(0)), memory);
+        byte[] body = new byte[length];
+        connection.read(body);
+        return new FrameReader(body);
+    }
+
+    private void open(byte type, FrameReader request) throws IOException {
+        if (type != Frames.OPEN) {
+            throw FrameReader.invalid("the first one must open the session");
+        }
+        level = RequestOptions.level(request.text());
+        String baton = request.optionalText();
+        if (baton != null && !PortableBaton.isPortable(baton)) {
+            throw ClientStreams.expired();
+        }
+        stream = node.streams.take(baton);
+        node.openSessions.incrementAndGet();
+        reply.confirm(true);
+    }
+
+    private boolean answer(ClientStream opened, byte type, FrameReader request, RequestMemory.Share memory)
+            throws IOException {
+        if (type == Frames.PING) {
+            ping(opened);
+            return true;
+        } else if (type == Frames.END_TRANSACTION) {
+            opened.endTransaction();
+            reply.confirm(true);
+            return true;
+        } else if (type != Frames.RUN && type != Frames.DESCRIBE) {
+            throw FrameReader.invalid("unknown type");
+        }
+        boolean hasDeferredCommit = request.flag();
+        if (hasDeferredCommit) {
+            opened.endTransaction();
+        }
+        if (mustLeave(opened)) {
+            reply.goAway();
+            return false;
+        }
+        User.applyTo(opened.session, credentials.admit(node.login, UserRole.READ), credentials.address());
+        if (!opened.isInTransaction()) {
+            node.clients.checkCapacity();
+        }
+        ReadOptions reading = reading(request.number());
+        if (type == Frames.RUN) {
+            String key = request.optionalText();
+            List<DriverStep> steps = request.steps(memory);
+            run(opened, () -> opened.run(steps, reading, key, reply));
+        } else {
+            String sql = request.text();
+            run(opened, () -> opened.describe(sql, reading, reply));
+        }
+        return true;
+    }
+
+    /** A node that stops lets open transactions finish, for as long as it waits for requests. */
+    private boolean mustLeave(ClientStream opened) {
+        return connection.isPortPaused() || (connection.isPortStopping() && !opened.isInTransaction());
+    }
+
+    private ReadOptions reading(long timeoutMillis) {
+        if (timeoutMillis < 0 || timeoutMillis > MAX_TIMEOUT_MILLIS) {
+            throw FrameReader.invalid("the timeout is out of range");
+        }
+        return timeoutMillis == 0
+                ? new ReadOptions(level, null, ReadOptions.DEFAULT.timeout(), false)
+                : new ReadOptions(level, null, Duration.ofMillis(timeoutMillis), true);
+    }
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    private void run(ClientStream opened, Work work) throws IOException {
+        DriverHints hints = new DriverHints(opened, node.leadership);
+        Runnable answered = node.clients.watch(connection::isClientGone, opened::cancel);
+        try {
+            work.run();
+        } finally {
+            answered.run(); // before the client can send its next request
+        }
+        reply.end(opened.hasOpenTransaction(), hints.mayDeferCommit(), hints.portableBaton());
+    }
+
+    private void ping(ClientStream opened) throws IOException {
+        ReplicaStatus now = node.status.get();
+        reply.confirm(now.ready() && now.failure() == null && !mustLeave(opened));
+    }
+
+    @Override
+    public long idleTimeoutMillis() {
+        ClientStream opened = stream;
+        return opened != null && opened.isInTransaction() ? IDLE_IN_TRANSACTION_MILLIS : IDLE_MILLIS;
+    }
+
+    @Override
+    public void abandon() {
+        ClientStream opened = stream;
+        if (opened != null) {
+            opened.abandon();
+        }
+    }
+
+    @Override
+    public void closed() {
+        ClientStream opened = stream;
+        if (opened != null) {
+            opened.end();
+            node.openSessions.decrementAndGet();
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package io.lightraft.jdbc;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLInvalidAuthorizationSpecException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The driver upgrades its sockets to frames where it can, and the node's rules hold there as they do for HTTP. */
+class UpgradeTests {
+
+    private static final String PASSWORD = "secret-of-admin";
+    private static final String ADMIN = "?user=admin&password=" + PASSWORD;
+    private static final String AUTHORIZATION =
+            "Basic " + Base64.getEncoder().encodeToString(("admin:" + PASSWORD).getBytes(ISO_8859_1));
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private static OneNode node;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        Path password = Files.writeString(directory.resolve("admin.password"), PASSWORD);
+        node = new OneNode(directory, "adminPasswordFile = \"" + password + "\"", "[limits]\nrequestBytes = 100000");
+        try (Connection connection = node.connect(ADMIN)) {
+            connection.createStatement().execute("CREATE TABLE t(x)");
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static long number(Connection connection, String sql) throws SQLException {
+        try (ResultSet row = connection.createStatement().executeQuery(sql)) {
+            assertThat(row.next()).isTrue();
+            return row.getLong(1);
+        }
+    }
+
+    private static String admin(String method, String path, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(node.url.replace("jdbc:lightraft", "http") + path))
+                .version(HttpClient.Version.HTTP_1_1)
+                .header("Authorization", AUTHORIZATION)
+                .header("Content-Type", "application/json")
+                .method(method, BodyPublishers.ofString(body))
+                .build();
+        HttpResponse<String> response = HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
+    }
+
+    @Test
+    void statementsNeedNoHttpOnceTheSocketIsUpgraded() throws Exception {
+        try (LossyProxy proxy = new LossyProxy(node.url);
+                Connection connection = DriverManager.getConnection(proxy.url() + ADMIN)) {
+            proxy.loses = "HTTP/1.1";
+            connection.setAutoCommit(false);
+
+            connection.createStatement().execute("INSERT INTO t VALUES(1)");
+            connection.commit();
+
+            assertThat(connection.isValid(30)).isTrue();
+            assertThat(proxy.loses).isEqualTo("HTTP/1.1");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "PASSES", mode = EnumSource.Mode.EXCLUDE)
+    void transactionsWorkThroughAProxyThatAllowsNoUpgrade(LossyProxy.Upgrade upgrade) throws Exception {
+        try (LossyProxy proxy = new LossyProxy(node.url)) {
+            proxy.upgrade = upgrade;
+            try (Connection connection = DriverManager.getConnection(proxy.url() + ADMIN + "&connectTimeout=3s")) {
+                connection.setAutoCommit(false);
+                connection.createStatement().execute("INSERT INTO t VALUES('" + upgrade + "')");
+                connection.commit();
+
+                assertThat(number(connection, "SELECT count(*) FROM t WHERE x = '" + upgrade + "'"))
+                        .isOne();
+                assertThat(proxy.upgrades).hasValue(1);
+            }
+        }
+    }
+
+    @Test
+    void thePropertyKeepsTheDriverFromAsking() throws Exception {
+        try (LossyProxy proxy = new LossyProxy(node.url);
+                Connection connection = DriverManager.getConnection(proxy.url() + ADMIN + "&protocol=http")) {
+            assertThat(number(connection, "SELECT 1")).isOne();
+            assertThat(proxy.upgrades).hasValue(0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "http"})
+    void aChangedRoleAndARemovedUserTakeEffectOnAnOpenConnection(String protocol) throws Exception {
+        admin("POST", "admin/users", "{\"name\":\"ann\",\"role\":\"write\",\"password\":\"correct horse\"}");
+        try (Connection connection = node.connect("?user=ann&password=correct%20horse&protocol=" + protocol)) {
+            Statement statement = connection.createStatement();
+            statement.execute("INSERT INTO t VALUES(1)");
+
+            admin("POST", "admin/users", "{\"name\":\"ann\",\"role\":\"read\"}");
+            assertThatThrownBy(() -> statement.execute("INSERT INTO t VALUES(1)"))
+                    .hasMessageContaining("only read");
+            assertThat(number(connection, "SELECT 1")).isOne();
+
+            admin("DELETE", "admin/users/ann", "");
+            assertThatThrownBy(() -> statement.execute("SELECT 1"))
+                    .isInstanceOf(SQLInvalidAuthorizationSpecException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "http"})
+    void aRequestBeyondTheLimitIsRefusedAndTheConnectionGoesOn(String protocol) throws Exception {
+        try (Connection connection = node.connect(ADMIN + "&protocol=" + protocol);
+                PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES(?)")) {
+            insert.setBytes(1, new byte[200_000]);
+
+            assertThatThrownBy(insert::executeUpdate)
+                    .hasMessageContaining("requestBytes = 100000")
+                    .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("54000"));
+            assertThat(number(connection, "SELECT 1")).isOne();
+        }
+    }
+
+    @Test
+    void aCancelledStatementStopsOnTheNodeAndItsTransactionEnds() throws Exception {
+        try (Connection connection = node.connect(ADMIN + "&begin=immediate")) {
+            connection.setAutoCommit(false);
+            Statement statement = connection.createStatement();
+
+            FutureTask<Boolean> endless = new FutureTask<>(
+                    () -> statement.execute(
+                            "WITH RECURSIVE endless(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM endless) SELECT max(i) FROM endless"));
+            new Thread(endless).start();
+            try {
+                await().atMost(PATIENCE).until(UpgradeTests::runsEndlessQuery);
+            } finally {
+                statement.cancel();
+            }
+
+            assertThatThrownBy(endless::get).hasMessageContaining("cancelled");
+            await().atMost(Duration.ofSeconds(20)).until(() -> !runsEndlessQuery());
+        }
+    }
+
+    private static boolean runsEndlessQuery() throws Exception {
+        String report = admin("GET", "admin/transactions", "");
+        return report.contains("endless");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Q", // no fields
+                "X\0", // an unknown type
+                "Q\0\1\0\0", // a negative timeout
+                "Q\0\0\0\176", // more steps than bytes
+                "Q\0\0\0\2\11\0\0", // an unknown condition
+                "Q\0\0\0\2\0\176SELECT", // a text beyond the frame
+                "Q\0\0\0\2\0\0\2\11", // an unknown type of value
+                "Q\0\377\377\377\377\377\377\377\377\377\377\377" // an endless number
+            })
+    void aMalformedFrameIsRefusedAndItsConnectionClosed(String frame) throws Exception {
+        int port = URI.create(node.url.replace("jdbc:", "")).getPort();
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout((int) PATIENCE.toMillis());
+            String request = "GET /v3/frames HTTP/1.1\r\nHost: localhost\r\nAuthorization: " + AUTHORIZATION
+                    + "\r\nConnection: Upgrade\r\nUpgrade: lightraft/1\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+            assertThat(head(socket.getInputStream())).startsWith("HTTP/1.1 101");
+            send(socket, "O\10none\0");
+            assertThat(socket.getInputStream().readNBytes(2)).containsExactly('Y', 1);
+
+            send(socket, frame);
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
+                    .startsWith("E")
+                    .contains("invalid frame", "REQUEST_INVALID");
+        }
+    }
+
+    private static String head(InputStream in) throws IOException {
+        StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            int next = in.read();
+            assertThat(next).as("the byte after %s", head).isNotNegative();
+            head.append((char) next);
+        }
+        return head.toString();
+    }
+
+    /** Sends a frame, given as its type and its body. */
+    private static void send(Socket socket, String frame) throws IOException {
+        byte[] body = frame.substring(1).getBytes(ISO_8859_1);
+        ByteBuffer bytes = ByteBuffer.allocate(1 + Integer.BYTES + body.length);
+        socket.getOutputStream()
+                .write(bytes.put((byte) frame.charAt(0))
+                        .putInt(body.length)
+                        .put(body)
+                        .array());
+    }
+}

@@ -1,0 +1,43 @@
+package io.lightraft.jdbc.hrana;
+
+/** The constants of the binary protocol, which docs/protocol.md describes. The server has the same. */
+final class Frames {
+
+    static final String PATH = "/v3/frames";
+
+    /** The value of the Upgrade header. An incompatible change needs a new name. */
+    static final String PROTOCOL = "lightraft/1";
+
+    // Requests
+    static final byte OPEN = 'O';
+    static final byte RUN = 'Q';
+    static final byte DESCRIBE = 'D';
+    static final byte PING = 'P';
+    static final byte END_TRANSACTION = 'T';
+
+    // The conditions of steps
+    static final byte ALWAYS = 0;
+    static final byte AFTER_SUCCESS = 1;
+    static final byte AFTER_FAILURE = 2;
+
+    // The parts of a reply
+    static final byte COLUMNS = 'C';
+    static final byte ROW = 'R';
+    static final byte DONE = 'K';
+    static final byte FAILED = 'F';
+    static final byte END = 'Z';
+    static final byte REFUSED = 'E';
+    static final byte GO_AWAY = 'G';
+
+    /** The whole reply to a request without statements. */
+    static final byte CONFIRMATION = 'Y';
+
+    // The types of values
+    static final byte NULL = 0;
+    static final byte INTEGER = 1;
+    static final byte REAL = 2;
+    static final byte TEXT = 3;
+    static final byte BLOB = 4;
+
+    private Frames() {}
+}

@@ -1,0 +1,119 @@
+package io.lightraft.jdbc.text;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the driver knows about an SQL text. Programs prepare the same texts again and again, so all connections share one
+ * object for each. What only some statements need is worked out on first use. Thread-safe.
+ */
+public final class ParsedSql {
+
+    /** Longer texts usually have their values written into them, and don't come again. */
+    private static final int MAX_CACHED_CHARS = 16 << 10;
+
+    private static final long MAX_CACHE_CHARS = 2 << 20;
+    private static final int CHARS_PER_ENTRY = 200;
+    private static final Pattern NUMBERED = Pattern.compile("\\?[0-9]{1,6}");
+
+    private static final Map<String, ParsedSql> CACHE = new ConcurrentHashMap<>();
+    private static final AtomicLong CACHE_CHARS = new AtomicLong();
+
+    private final String text;
+    private final String firstWord;
+    private final SqlKind kind;
+    private volatile int parameterCount = -1;
+    private volatile @Nullable List<String> statements;
+    private volatile @Nullable InsertOrNot insert;
+
+    private record InsertOrNot(@Nullable Insert insert) {}
+
+    private ParsedSql(String text) {
+        this.text = text;
+        firstWord = SqlKind.firstWord(text);
+        kind = SqlKind.of(text);
+    }
+
+    public static ParsedSql of(String text) {
+        if (text.length() > MAX_CACHED_CHARS) {
+            return new ParsedSql(text);
+        }
+        ParsedSql parsed = CACHE.get(text);
+        if (parsed == null) {
+            parsed = new ParsedSql(text);
+            // Parsing is cheap enough to start over, which spares every hit the upkeep of an order of eviction.
+            if (CACHE_CHARS.addAndGet(text.length() + CHARS_PER_ENTRY) > MAX_CACHE_CHARS) {
+                CACHE_CHARS.set(0);
+                CACHE.clear();
+            }
+            CACHE.put(text, parsed);
+        }
+        return parsed;
+    }
+
+    public String text() {
+        return text;
+    }
+
+    /** The first word in upper case, or "" if there is none. */
+    public String firstWord() {
+        return firstWord;
+    }
+
+    /** The kind of the first statement. */
+    public SqlKind kind() {
+        return kind;
+    }
+
+    /** How many values the text needs. {@code ?3} alone needs three, and a repeated name counts once. */
+    public int parameterCount() {
+        int count = parameterCount;
+        if (count < 0) {
+            count = countParameters();
+            parameterCount = count;
+        }
+        return count;
+    }
+
+    private int countParameters() {
+        Set<String> names = new HashSet<>();
+        int count = 0;
+        SqlScanner scanner = new SqlScanner(text);
+        while (scanner.next()) {
+            String token = scanner.isParameter() ? scanner.text() : "";
+            boolean hasName = token.length() > 1;
+            if (hasName && NUMBERED.matcher(token).matches()) {
+                count = Math.max(count, Integer.parseInt(token.substring(1)));
+            } else if (token.equals("?") || (hasName && names.add(token))) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /** The statements of the text; see {@link SqlScanner#statements}. */
+    public List<String> statements() {
+        List<String> known = statements;
+        if (known == null) {
+            known = List.copyOf(SqlScanner.statements(text));
+            statements = known;
+        }
+        return known;
+    }
+
+    /** What the text says about generated keys, or null if it is not one INSERT or REPLACE. */
+    public @Nullable Insert insert() {
+        InsertOrNot known = insert;
+        if (known == null) {
+            known = new InsertOrNot(Insert.of(text));
+            insert = known;
+        }
+        return known.insert;
+    }
+}
