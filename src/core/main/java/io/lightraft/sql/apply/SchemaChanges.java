@@ -52,21 +52,14 @@ final class SchemaChanges {
 
     private final WriteConnection writer;
     private final Rules rules;
-    /** Tables that are named like shadow tables, but are known not to be. */
-    private final Set<String> ordinary = new HashSet<>();
 
     SchemaChanges(WriteConnection writer, Rules rules) {
         this.rules = rules;
         this.writer = writer;
     }
 
-    /** Clears the cache. Call this after a schema change, or when one is undone. */
-    void forgetSchema() {
-        ordinary.clear();
-    }
-
     /** Checks a statement that is about to run. Returns the failure to report, or null if it may run. */
-    StatementResult.@Nullable Failed complaint(String sql, SqlHead head) throws SQLException {
+    StatementResult.@Nullable Failed complaint(String sql, SqlHead head, SchemaTraits traits) throws SQLException {
         if (!rules.checksSchemaChanges()) {
             return rules.refusesLikeInSchema() ? complaintOfLike(sql, head) : null;
         }
@@ -75,7 +68,7 @@ final class SchemaChanges {
             return row == null ? null : complaint(row);
         }
         // A write to rows was checked before it became an entry, but on a node that may have lagged.
-        return refusal(ShadowTables.complaint(writer.connection(), sql, head, ordinary));
+        return refusal(ShadowTables.complaint(writer.connection(), sql, head, traits.ordinaryTables));
     }
 
     /**

@@ -1,5 +1,10 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.guard.FullTextCalls;
+import org.jspecify.annotations.Nullable;
+import java.util.HashSet;
+import java.util.Set;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.text.AsciiCase;
@@ -9,12 +14,10 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * What in a schema makes a write do more than its text shows.
- *
- * @param isPlain whether there is no virtual table, and every definition {@linkplain #isPlain(String) is plain}
- * @param mayCallChanges whether any definition may call changes()
+ * What in a writer's schema makes a write do more than its text shows. Each fact is read when it is first needed, and
+ * the object is replaced when the schema changes, or a change is undone.
  */
-record SchemaTraits(boolean isPlain, boolean hasTriggers, boolean mayCallChanges) {
+final class SchemaTraits {
 
     private static final String DEFINITIONS = """
             SELECT type = 'trigger', type = 'table' AND rootpage = 0, sql
@@ -30,15 +33,55 @@ record SchemaTraits(boolean isPlain, boolean hasTriggers, boolean mayCallChanges
 
     private record Definition(boolean isTrigger, boolean isVirtual, String sql) {}
 
-    static SchemaTraits read(WriteConnection writer) throws SQLException {
-        List<Definition> all = Queries.list(
-                writer.connection(),
-                DEFINITIONS,
-                row -> new Definition(row.getBoolean(1), row.getBoolean(2), row.getString(3)));
-        return new SchemaTraits(
-                all.stream().allMatch(definition -> !definition.isVirtual && isPlain(definition.sql)),
-                all.stream().anyMatch(Definition::isTrigger),
-                all.stream().anyMatch(definition -> AsciiCase.contains(definition.sql, "changes")));
+    private record Summary(boolean isPlain, boolean hasTriggers, boolean mayCallChanges) {}
+
+    /** The tables that are named like shadow tables, but are known not to be. */
+    final Set<String> ordinaryTables = new HashSet<>();
+
+    private final WriteConnection writer;
+    private @Nullable Summary summary;
+    private @Nullable FullTextCalls fullTextCalls;
+
+    SchemaTraits(WriteConnection writer) {
+        this.writer = writer;
+    }
+
+    /**
+     * Whether a write whose text {@linkplain #isPlain(String) is plain} can't see the session's counts, no virtual
+     * table takes part in it, and the update hook tells which rowid it inserted last.
+     */
+    boolean keepsPlain(SqlHead head) throws SQLException {
+        boolean triggersMayInsert = summary().hasTriggers && head.inserts();
+        return summary().isPlain && !triggersMayInsert;
+    }
+
+    boolean mayCallChanges() throws SQLException {
+        return summary().mayCallChanges;
+    }
+
+    /** Whether running a statement may call a function of full-text search. */
+    boolean mayCallFullText(String sql, SqlHead head) throws SQLException {
+        if (head.changesSchema() && !head.countsRows() && !head.word().equals("TABLE")) {
+            return false; // views and triggers don't run when they are defined
+        }
+        if (fullTextCalls == null) {
+            fullTextCalls = new FullTextCalls(writer);
+        }
+        return fullTextCalls.mayBeIn(sql);
+    }
+
+    private Summary summary() throws SQLException {
+        if (summary == null) {
+            List<Definition> all = Queries.list(
+                    writer.connection(),
+                    DEFINITIONS,
+                    row -> new Definition(row.getBoolean(1), row.getBoolean(2), row.getString(3)));
+            summary = new Summary(
+                    all.stream().allMatch(definition -> !definition.isVirtual && isPlain(definition.sql)),
+                    all.stream().anyMatch(Definition::isTrigger),
+                    all.stream().anyMatch(definition -> AsciiCase.contains(definition.sql, "changes")));
+        }
+        return summary;
     }
 
     /** Whether a text names none of {@link #FUNCTIONS}, and nothing that begins with one of {@link #PREFIXES}. */

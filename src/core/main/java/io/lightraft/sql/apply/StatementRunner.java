@@ -60,9 +60,7 @@ final class StatementRunner implements AutoCloseable {
     private final @Nullable LargestRowid largest;
 
     private final Rules rules;
-    /** Null if the schema may have changed. */
-    private @Nullable SchemaTraits traits;
-
+    private SchemaTraits traits;
     private long returnableBytes;
     /** Whether the current statement has started to execute. */
     private boolean ran;
@@ -82,6 +80,7 @@ final class StatementRunner implements AutoCloseable {
         this.counts = counts;
         this.rules = rules;
         schema = new SchemaChanges(writer, rules);
+        traits = new SchemaTraits(writer);
         errors = new StatementErrors(writer.file(), rules, budget);
         largest = rules.watchesLargestRowid() ? new LargestRowid(writer, rules) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
@@ -118,33 +117,18 @@ final class StatementRunner implements AutoCloseable {
     }
 
     private void forgetSchema() {
-        schema.forgetSchema();
+        traits = new SchemaTraits(writer);
         if (largest != null) {
             largest.forgetSchema();
         }
-        traits = null;
         texts.forgetSchema();
         patches.forgetSchema();
         writer.cache().clear();
     }
 
-    private SchemaTraits traits() throws SQLException {
-        if (traits == null) {
-            traits = SchemaTraits.read(writer);
-        }
-        return traits;
-    }
-
-    /**
-     * Whether a statement is a plain write: it can't see the session's counts, no virtual table takes part, and the
-     * update hook tells which rowid it inserted last.
-     */
+    /** Whether a statement is a plain write; see {@link SchemaTraits#keepsPlain}. */
     boolean isPlainWrite(CachedStatement text) throws SQLException {
-        if (changedSchema || !StatementFacts.of(text).isPlainWrite()) {
-            return false;
-        }
-        boolean triggersMayInsert = traits().hasTriggers() && text.head().inserts();
-        return traits().isPlain() && !triggersMayInsert;
+        return !changedSchema && StatementFacts.of(text).isPlainWrite() && traits.keepsPlain(text.head());
     }
 
     /** Whether the command has exceeded its budget by a count that may be too high; see {@link StepBudget}. */
@@ -251,6 +235,9 @@ final class StatementRunner implements AutoCloseable {
             if (complaint != null) {
                 return complaint;
             }
+            if (!isTransaction && rules.treatFullTextCallsAsHeavy() && traits.mayCallFullText(statement.sql(), head)) {
+                return TOO_HEAVY;
+            }
             if (schema.emptiesMissingSequence(head)) {
                 return runInstead(EMPTY_NO_SEQUENCE, head);
             }
@@ -274,7 +261,7 @@ final class StatementRunner implements AutoCloseable {
 
     /** Checks a statement before it runs. Returns the failure to report, or null if it may run. */
     private StatementResult.@Nullable Failed complaint(Statement statement, SqlHead head) throws SQLException {
-        StatementResult.Failed complaint = schema.complaint(statement.sql(), head);
+        StatementResult.Failed complaint = schema.complaint(statement.sql(), head, traits);
         if (complaint != null || largest == null) {
             return complaint;
         }
@@ -389,7 +376,7 @@ final class StatementRunner implements AutoCloseable {
                     .execute((PreparedStatementCreator) connection -> prepared, same -> {
                         Parameters.bind(prepared, statement);
                         boolean triggersSeeChanges = head.countsRows() && rules.countsChangesInTriggers();
-                        if (triggersSeeChanges && counts.hasChanges() && traits().mayCallChanges()) {
+                        if (triggersSeeChanges && counts.hasChanges() && traits.mayCallChanges()) {
                             counts.readyForTriggers();
                         }
                         budget.count(true);

@@ -165,4 +165,9 @@ public record Rules(int version) {
     public boolean treatHeavyFailuresAlike() {
         return areAtLeast(6);
     }
+
+    /** Whether a write that may call snippet() or a similar function of full-text search runs on the leader first. */
+    public boolean treatFullTextCallsAsHeavy() {
+        return areAtLeast(6);
+    }
 }

@@ -1,5 +1,7 @@
 package io.lightraft.sql.text;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +26,11 @@ public record QueryCost(int values, boolean slowCall) {
 
     private static final int MAX_VALUES = 1 << 20;
 
-    private static final Set<String> SLOW =
-            Set.of("snippet", "highlight", "bm25", "offsets", "matchinfo", "match", "json_patch", "jsonb_patch");
+    /** A write that calls one of these is heavy, so changing the list needs a new version of the rules. */
+    public static final Set<String> FULL_TEXT_FUNCTIONS = Set.of("snippet", "highlight", "bm25", "offsets", "matchinfo");
+
+    private static final Set<String> SLOW = Stream.concat(FULL_TEXT_FUNCTIONS.stream(), Stream.of("match", "json_patch", "jsonb_patch"))
+            .collect(Collectors.toUnmodifiableSet());
 
     /** Words that may precede a parenthesis without computing a text or blob. */
     private static final Set<String> NO_VALUE =

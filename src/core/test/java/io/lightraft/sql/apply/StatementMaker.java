@@ -461,7 +461,7 @@ final class StatementMaker {
             case 4 -> "UPDATE f SET body = 'changed ' || rowid WHERE rowid % 3 = " + n % 3;
             case 5 -> "INSERT INTO f(f) VALUES('optimize')";
             case 6 -> "INSERT INTO f(f, rank) VALUES('merge', 4)";
-            case 7 -> "SELECT rowid, snippet(f, 1, '<', '>', '…', 3), bm25(f) < 0 FROM f WHERE f MATCH 'word*'";
+            case 7 -> "SELECT rowid, rank < 0 FROM f WHERE f MATCH 'word*'";
             case 8 -> "SELECT * FROM f WHERE f MATCH 'AND'";
             case 9 -> "INSERT INTO f(f) VALUES('integrity-check')";
             case 10 -> "INSERT INTO e(e) VALUES('rebuild')";
@@ -537,7 +537,7 @@ final class StatementMaker {
             case 13 ->
                 "WITH m AS MATERIALIZED (SELECT * FROM k), o AS NOT MATERIALIZED (SELECT * FROM kd) SELECT m.n, count(o.v)"
                         + " FROM m LEFT JOIN o USING (a, b) GROUP BY m.a, m.b ORDER BY m.a, m.b";
-            case 14 -> "SELECT highlight(f, 0, '[', ']'), rowid FROM f WHERE f MATCH 'title: re* OR NEAR(run more, 3)'";
+            case 14 -> "SELECT title, rowid FROM f WHERE f MATCH 'title: re* OR NEAR(run more, 3)'";
             case 15 -> "SELECT a FROM t UNION SELECT a FROM k EXCEPT SELECT n FROM p ORDER BY a DESC LIMIT 5 OFFSET 1";
             default -> "SELECT count(*) FILTER (WHERE d > 2), avg(d), typeof(sum(b)) FROM t";
         };
