@@ -1,17 +1,17 @@
 package io.lightraft.sql.apply;
 
-import io.lightraft.sql.text.SqlHead;
-import io.lightraft.sql.guard.FullTextCalls;
-import org.jspecify.annotations.Nullable;
-import java.util.HashSet;
-import java.util.Set;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.guard.FullTextCalls;
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What in a writer's schema makes a write do more than its text shows. Each fact is read when it is first needed, and

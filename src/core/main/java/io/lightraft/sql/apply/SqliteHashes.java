@@ -11,10 +11,10 @@ import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.table.AppliedState;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +44,10 @@ public final class SqliteHashes implements StateHashes, FileUser {
     private static final long INTERRUPT_AGAIN_MILLIS = 10;
 
     private final OpenDatabase database;
-    /** The hashes of outcomes, by index. */
-    private final TreeMap<Long, Long> runningHashes = new TreeMap<>();
+    /** The most recent indexes, each at its {@link #slot}; 0 where there is none. */
+    private final long[] indexes = new long[MAX_KEPT_HASHES];
+
+    private final long[] runningHashes = new long[MAX_KEPT_HASHES];
 
     private final List<BiConsumer<Long, String>> listeners = new CopyOnWriteArrayList<>();
     private final Set<SQLiteConnection> snapshots = new HashSet<>();
@@ -71,16 +73,20 @@ public final class SqliteHashes implements StateHashes, FileUser {
 
     /** Records the running hashes of states. Pass only states that are committed. */
     synchronized void applied(List<AppliedState> states) {
-        states.forEach(state -> runningHashes.put(state.index(), state.runningHash()));
-        while (runningHashes.size() > MAX_KEPT_HASHES) {
-            runningHashes.pollFirstEntry();
+        for (AppliedState state : states) {
+            indexes[slot(state.index())] = state.index();
+            runningHashes[slot(state.index())] = state.runningHash();
         }
+    }
+
+    private static int slot(long index) {
+        return (int) (index % MAX_KEPT_HASHES);
     }
 
     @Override
     public synchronized @Nullable String runningHash(long index) {
-        Long hash = index > 0 ? runningHashes.get(index) : null;
-        return hash != null ? String.format("%016x", hash) : null;
+        boolean isKept = index > 0 && indexes[slot(index)] == index;
+        return isKept ? String.format("%016x", runningHashes[slot(index)]) : null;
     }
 
     @Override
@@ -166,7 +172,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
     @Override
     public synchronized void resume() {
         suspended = false;
-        runningHashes.clear();
+        Arrays.fill(indexes, 0);
         applied(List.of(database.state()));
     }
 }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -367,9 +366,7 @@ public final class CommandCodec {
             in.readLong();
             return ValueCodec.readCount(in);
         });
-        return Stream.generate(() -> ValueCodec.reading(() -> readRecorded(in)))
-                .limit(count)
-                .iterator();
+        return ValueCodec.iterate(count, () -> readRecorded(in));
     }
 
     private static RecordedStatement readRecorded(DataInputStream in) throws IOException {

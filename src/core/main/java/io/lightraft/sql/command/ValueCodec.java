@@ -10,7 +10,9 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FastByteArrayOutputStream;
 
@@ -70,6 +72,27 @@ final class ValueCodec {
             list.add(element.read());
         }
         return list;
+    }
+
+    /** Returns an iterator that reads each element when it is asked for. */
+    static <T> Iterator<T> iterate(int count, Decoder<T> element) {
+        return new Iterator<>() {
+            private int left = count;
+
+            @Override
+            public boolean hasNext() {
+                return left > 0;
+            }
+
+            @Override
+            public T next() {
+                if (left == 0) {
+                    throw new NoSuchElementException();
+                }
+                left--;
+                return reading(element);
+            }
+        };
     }
 
     static void writeValue(DataOutputStream out, @Nullable Object value) throws IOException {

@@ -1,13 +1,13 @@
 package io.lightraft.sql.text;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +27,11 @@ public record QueryCost(int values, boolean slowCall) {
     private static final int MAX_VALUES = 1 << 20;
 
     /** A write that calls one of these is heavy, so changing the list needs a new version of the rules. */
-    public static final Set<String> FULL_TEXT_FUNCTIONS = Set.of("snippet", "highlight", "bm25", "offsets", "matchinfo");
+    public static final Set<String> FULL_TEXT_FUNCTIONS =
+            Set.of("snippet", "highlight", "bm25", "offsets", "matchinfo");
 
-    private static final Set<String> SLOW = Stream.concat(FULL_TEXT_FUNCTIONS.stream(), Stream.of("match", "json_patch", "jsonb_patch"))
+    private static final Set<String> SLOW = Stream.concat(
+                    FULL_TEXT_FUNCTIONS.stream(), Stream.of("match", "json_patch", "jsonb_patch"))
             .collect(Collectors.toUnmodifiableSet());
 
     /** Words that may precede a parenthesis without computing a text or blob. */

@@ -39,7 +39,8 @@ class FullTextCallTests {
                 assertThat(Log.run(node, sql)).as(sql).containsExactly(StatementRunner.TOO_HEAVY);
 
                 Command recorded = Log.recorded(node, Log.command(false, sql), new Random(1));
-                assertSucceeded(Log.apply(node, new Log(node.appliedIndex()).entry(recorded)).get(0));
+                assertSucceeded(Log.apply(node, new Log(node.appliedIndex()).entry(recorded))
+                        .get(0));
             }
         }
     }
