@@ -4,6 +4,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.WebConnection;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -121,7 +122,8 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
     private boolean answerRequests() throws IOException {
         SocketWrapperBase<?> wrapper = socket();
         wrapper.setReadTimeout(port().timeoutMillis());
-        while (wrapper.read(false, first, 0, 1) > 0) { // this waits for a moment
+        int count;
+        while ((count = wrapper.read(false, first, 0, 1)) > 0) { // this waits for a moment
             answering = true;
             port().countRequest();
             try {
@@ -133,7 +135,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
             }
         }
         wrapper.setReadTimeout(handler().idleTimeoutMillis());
-        return true;
+        return count == 0; // otherwise the client has hung up
     }
 
     private synchronized boolean enter() {
@@ -180,7 +182,11 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
     public void read(byte[] bytes) throws IOException {
         int count = 0;
         while (count < bytes.length) {
-            count += socket().read(true, bytes, count, bytes.length - count); // throws at the end of the input
+            int more = socket().read(true, bytes, count, bytes.length - count);
+            if (more < 0) {
+                throw new EOFException();
+            }
+            count += more;
         }
     }
 
