@@ -7,9 +7,10 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StandIns;
-import io.lightraft.sql.connection.ViewColumns;
-import io.lightraft.sql.guard.Rowids;
-import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.StatementScanner;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
@@ -20,7 +21,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.sqlite.SQLiteConnection;
@@ -38,31 +41,17 @@ public final class SqlDump {
     /** A script reports to the user who loads it with a query whose only column has this name. */
     public static final String REPORT_COLUMN = "lightraft_report";
 
-    /**
-     * Lists the tables to dump. Skips ANALYZE's samples: not every build of sqlite3 has a table for them, and ANALYZE
-     * can collect them again.
-     */
-    private static final String TABLES = "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND sql NOT NULL"
-            + " AND name NOT IN ('sqlite_stat3', 'sqlite_stat4') ORDER BY name = 'sqlite_sequence', rowid";
-    /**
-     * Lists indexes, triggers and views. They are written after all rows, so that no trigger fires during the load, and
-     * in order of creation, because one may need another.
-     */
-    private static final String OTHERS =
-            "SELECT tbl_name, sql FROM sqlite_schema WHERE type <> 'table' AND sql NOT NULL ORDER BY rowid";
-
-    /** Lists the shadow tables in which a virtual table keeps its content. */
-    private static final String SHADOWS = """
-            SELECT shadow.name FROM pragma_table_list AS shadow, pragma_table_list AS whole
-            WHERE whole.name = ? COLLATE NOCASE AND whole.type = 'virtual' AND shadow.type = 'shadow'
-            AND substr(shadow.name, 1, length(whole.name) + 1) = whole.name || '_' COLLATE NOCASE""";
+    /** ANALYZE's samples are skipped: not every build of sqlite3 has a table for them, and it can collect them again. */
+    private static final Set<String> SAMPLES = Set.of("sqlite_stat3", "sqlite_stat4");
 
     private final Connection connection;
+    private final SchemaReader schema;
     private final OutputStream out;
     private boolean writesSchema;
 
     private SqlDump(Connection connection, OutputStream out) {
         this.connection = connection;
+        schema = SchemaReader.of(connection);
         this.out = out;
     }
 
@@ -82,28 +71,37 @@ public final class SqlDump {
     }
 
     private void write(List<String> only) throws SQLException, IOException {
-        ViewColumns.learn(connection);
-        List<String> known = column("SELECT name FROM sqlite_schema WHERE type IN ('table', 'view')");
-        for (String name : only) {
-            if (known.stream().noneMatch(name::equalsIgnoreCase)) {
-                throw new ReplicaException.Rejected("no such table: " + name);
-            }
-        }
+        List<SchemaObject> objects = schema.objects().stream()
+                .filter(object -> !object.sql().isEmpty())
+                .toList();
         List<String> names = new ArrayList<>(only);
         for (String name : only) {
-            names.addAll(column(SHADOWS, name));
+            SchemaObject table = objects.stream()
+                    .filter(object -> object.isTableOrView() && object.name().equalsIgnoreCase(name))
+                    .findAny()
+                    .orElseThrow(() -> new ReplicaException.Rejected("no such table: " + name));
+            if (table.isVirtualTable()) {
+                ShadowTables.names(connection).stream()
+                        .filter(table::ownsShadow)
+                        .forEach(names::add);
+            }
         }
         Predicate<String> wanted = name -> only.isEmpty() || names.stream().anyMatch(name::equalsIgnoreCase);
         line("PRAGMA foreign_keys=OFF;");
         line("BEGIN TRANSACTION;");
-        for (List<String> table : texts(TABLES)) {
-            if (wanted.test(table.get(0))) {
-                table(table.get(0), table.get(1));
+        List<SchemaObject> tables = objects.stream()
+                .filter(object -> object.type() == SchemaObject.Type.TABLE && !SAMPLES.contains(object.name()))
+                .sorted(Comparator.comparing(table -> table.name().equals("sqlite_sequence")))
+                .toList();
+        for (SchemaObject table : tables) {
+            if (wanted.test(table.name())) {
+                table(table);
             }
         }
-        for (List<String> other : texts(OTHERS)) {
-            if (wanted.test(other.get(0))) {
-                line(StatementScanner.terminated(other.get(1)));
+        // These come after all rows, so that no trigger fires during the load, and in order: one may need another.
+        for (SchemaObject other : objects) {
+            if (other.type() != SchemaObject.Type.TABLE && wanted.test(other.table())) {
+                line(StatementScanner.terminated(other.sql()));
             }
         }
         if (writesSchema) {
@@ -116,8 +114,10 @@ public final class SqlDump {
         line("COMMIT;");
     }
 
-    private void table(String name, String sql) throws SQLException, IOException {
-        if (AsciiCase.lower(sql).startsWith("create virtual table")) {
+    private void table(SchemaObject table) throws SQLException, IOException {
+        String name = table.name();
+        String sql = table.sql();
+        if (table.isVirtualTable()) {
             // Insert the definition directly: CREATE would also make the shadow tables, which follow with their rows.
             if (!writesSchema) {
                 line("PRAGMA writable_schema=ON;");
@@ -135,7 +135,7 @@ public final class SqlDump {
         } else {
             line(name.startsWith("sqlite_stat") ? "ANALYZE sqlite_master;" : StatementScanner.terminated(sql));
         }
-        rows(name);
+        rows(schema.table(table));
     }
 
     private void number(String pragma) throws SQLException, IOException {
@@ -145,13 +145,15 @@ public final class SqlDump {
         }
     }
 
-    private void rows(String table) throws SQLException, IOException {
-        List<String> all = column("SELECT name FROM pragma_table_xinfo(?)", table);
-        List<String> columns = column("SELECT name FROM pragma_table_xinfo(?) WHERE hidden = 0", table);
-        boolean named = columns.size() < all.size(); // the other columns are generated
-        List<String> names = columns.stream().map(Token::quoted).collect(Collectors.toCollection(ArrayList::new));
-        String rowid = Rowids.name(connection, "main", table);
-        if (rowid != null && wouldRenumber(table, rowid)) {
+    private void rows(TableDefinition definition) throws SQLException, IOException {
+        String table = definition.name();
+        List<String> names = definition.columns().stream()
+                .filter(column -> !column.generated())
+                .map(column -> Token.quoted(column.name()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        boolean named = names.size() < definition.columns().size();
+        String rowid = definition.separateRowid();
+        if (rowid != null && !table.startsWith("sqlite_") && wouldRenumber(table, rowid)) {
             named = true;
             names.add(0, Token.quoted(rowid));
         }
@@ -175,34 +177,16 @@ public final class SqlDump {
 
     /** Whether inserting the table's rows in order would give them different rowids. */
     private boolean wouldRenumber(String table, String rowid) throws SQLException {
-        // A primary key is the rowid only if it has no index, which INTEGER PRIMARY KEY DESC has.
-        boolean hasHiddenRowid = !column("""
-                SELECT 1 FROM pragma_table_list(?1) WHERE schema = 'main' AND NOT wr AND name NOT GLOB 'sqlite_*'
-                  AND (NOT EXISTS(SELECT 1 FROM pragma_table_info(?1) WHERE pk)
-                    OR EXISTS(SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'))""", table).isEmpty();
-        return hasHiddenRowid
-                && !column("SELECT 1 FROM (SELECT count(*) AS n, min(" + rowid + ") AS low, max(" + rowid
-                                + ") AS high FROM " + Token.quoted(table) + " NOT INDEXED) WHERE low < 1 OR high > n")
-                        .isEmpty();
+        return !column("SELECT 1 FROM (SELECT count(*) AS n, min(" + rowid + ") AS low, max(" + rowid
+                        + ") AS high FROM " + Token.quoted(table) + " NOT INDEXED) WHERE low < 1 OR high > n")
+                .isEmpty();
     }
 
     private void line(String text) throws IOException {
         out.write((text + "\n").getBytes(UTF_8));
     }
 
-    private List<String> column(String query, String... parameter) throws SQLException {
-        return texts(query, parameter).stream().map(row -> row.get(0)).collect(Collectors.toCollection(ArrayList::new));
-    }
-
-    private List<List<String>> texts(String query, String... parameter) throws SQLException {
-        return Queries.list(connection, query, SqlDump::texts, (Object[]) parameter);
-    }
-
-    private static List<String> texts(ResultSet row) throws SQLException {
-        List<String> texts = new ArrayList<>();
-        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-            texts.add(row.getString(i));
-        }
-        return texts;
+    private List<String> column(String query) throws SQLException {
+        return Queries.list(connection, query, row -> row.getString(1));
     }
 }

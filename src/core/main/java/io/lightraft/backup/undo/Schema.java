@@ -68,8 +68,7 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
                     continue;
                 }
                 String table = AsciiCase.lower(object.table());
-                Definition definition =
-                        new Definition(AsciiCase.lower(object.type().name()), object.name(), table, object.sql());
+                Definition definition = new Definition(object.type().word(), object.name(), table, object.sql());
                 schema.definitions.put(definition.id(), definition);
                 if (object.isVirtualTable()) {
                     schema.tables.put(table, virtual(reader, object, shadows));
@@ -88,11 +87,7 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
     }
 
     private static boolean isOfUser(SchemaObject object) {
-        String table = AsciiCase.lower(object.table());
-        return !object.sql().isEmpty()
-                && !table.startsWith("sqlite_")
-                && !table.startsWith(OWN_PREFIX)
-                && !AsciiCase.lower(object.name()).startsWith(OWN_PREFIX);
+        return !object.isInternal() && !AsciiCase.lower(object.name()).startsWith(OWN_PREFIX);
     }
 
     private static Table ordinary(TableDefinition table, List<ForeignKey> foreignKeys) {
@@ -104,7 +99,7 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
                 table.name(),
                 Kind.ORDINARY,
                 columns(table.columns(), table.isStrict()),
-                rowidColumn == null ? table.rowidNames().stream().findFirst().orElse(null) : null,
+                table.separateRowid(),
                 rowidColumn == null ? primaryKey : List.of(new KeyPart(column(rowidColumn.name()), "")),
                 table.uniqueIndexes().stream().map(Schema::uniqueKey).toList(),
                 foreignKeys.stream().map(Schema::withQuotedColumns).toList(),
@@ -115,10 +110,7 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
     private static Table virtual(SchemaReader reader, SchemaObject table, Set<String> allShadows) {
         String name = table.name();
         List<Token> tokens = SqlLexer.tokens(table.sql());
-        List<String> shadows = allShadows.stream()
-                .filter(shadow -> AsciiCase.lower(shadow.substring(0, shadow.lastIndexOf('_')))
-                        .equals(AsciiCase.lower(name)))
-                .toList();
+        List<String> shadows = allShadows.stream().filter(table::ownsShadow).toList();
         String content = option(tokens, "content");
         Kind kind = content == null ? Kind.VIRTUAL : content.isEmpty() ? Kind.OPAQUE : Kind.TEXT_INDEX;
         if (shadows.isEmpty() || (kind == Kind.VIRTUAL && option(tokens, "languageid") != null)) {

@@ -1,5 +1,9 @@
 package io.lightraft.sql.schema;
 
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlText;
+import java.util.Locale;
+
 /**
  * A row of {@code sqlite_schema}.
  *
@@ -13,7 +17,18 @@ public record SchemaObject(Type type, String name, String table, int rootPage, S
         TABLE,
         INDEX,
         VIEW,
-        TRIGGER
+        TRIGGER;
+
+        /** Returns the name as sqlite_schema has it. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Whether it is an implied index, or belongs to one of SQLite's or Lightraft's own tables. */
+    public boolean isInternal() {
+        String owner = AsciiCase.lower(table);
+        return sql.isEmpty() || owner.startsWith("sqlite_") || owner.startsWith(SqlText.RESERVED_PREFIX + "_");
     }
 
     public boolean isTableOrView() {
@@ -23,6 +38,12 @@ public record SchemaObject(Type type, String name, String table, int rootPage, S
     /** Whether it is a table that is not virtual. */
     public boolean isStoredTable() {
         return type == Type.TABLE && rootPage > 0;
+    }
+
+    /** Whether a shadow table belongs to this table. Its name is this one's, an underscore, and one more word. */
+    public boolean ownsShadow(String shadow) {
+        String owner = shadow.substring(0, Math.max(0, shadow.lastIndexOf('_')));
+        return isVirtualTable() && AsciiCase.lower(owner).equals(AsciiCase.lower(name));
     }
 
     public boolean isVirtualTable() {

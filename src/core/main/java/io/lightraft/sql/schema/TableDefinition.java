@@ -50,6 +50,11 @@ public record TableDefinition(
                 .toList();
     }
 
+    /** Returns a name for the rowid if that is none of the columns. Null if it is, or if it has no name. */
+    public @Nullable String separateRowid() {
+        return rowidColumn() == null ? rowidNames().stream().findFirst().orElse(null) : null;
+    }
+
     public boolean hasAutoincrement() {
         return SqlLexer.tokens(sql).stream().anyMatch(token -> token.isWord("AUTOINCREMENT"));
     }
