@@ -3,6 +3,8 @@ package io.lightraft.load;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StandIns;
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.sql.ResultSet;
@@ -16,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.sqlite.SQLiteConnection;
 
 /**
@@ -38,10 +39,6 @@ record IntegrityCheck(Connections connections, List<String> notes) {
     private static final Pattern OF_VALUES = Pattern.compile("(NULL|\\S+) value in .*|CHECK constraint failed in .*");
 
     private static final int USUAL_LIMIT = 100;
-
-    private static final String TABLES = "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0";
-    private static final String INDEXES =
-            "SELECT name FROM sqlite_schema WHERE type = 'index' AND tbl_name = ? COLLATE NOCASE";
 
     /** Opens a new connection to the database, set up like a node's, for a single use. */
     interface Connections {
@@ -100,10 +97,12 @@ record IntegrityCheck(Connections connections, List<String> notes) {
     /** Checks each table alone. SQLite then always stops at the usual limit, so indexes may remain unchecked. */
     private static Set<String> ofOrdinaryTables(SQLiteConnection connection) throws SQLException {
         Set<String> kinds = new LinkedHashSet<>();
-        JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
-        for (String table : jdbc.queryForList(TABLES, String.class)) {
-            if (ask(connection, Token.literal(table), kinds) >= USUAL_LIMIT) {
-                jdbc.queryForList(INDEXES, String.class, table).forEach(index -> kinds.add(UNCHECKED + index));
+        SchemaCatalog catalog = SchemaCatalog.read(connection);
+        for (SchemaObject table : catalog.objects()) {
+            if (table.isStoredTable() && ask(connection, Token.literal(table.name()), kinds) >= USUAL_LIMIT) {
+                catalog.objects(SchemaObject.Type.INDEX).stream()
+                        .filter(index -> index.table().equalsIgnoreCase(table.name()))
+                        .forEach(index -> kinds.add(UNCHECKED + index.name()));
             }
         }
         return kinds;

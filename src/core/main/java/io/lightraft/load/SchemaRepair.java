@@ -5,6 +5,8 @@ import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
@@ -12,8 +14,9 @@ import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -28,8 +31,6 @@ import org.sqlite.SQLiteConnection;
  */
 record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String> notes) {
 
-    private static final String OBJECTS =
-            "SELECT type, name, tbl_name, sql FROM sqlite_schema WHERE sql NOT NULL ORDER BY rowid DESC";
     /** The largest rowid. Once a table has it, SQLite picks new rowids at random. */
     private static final long LARGEST_ROWID = Long.MAX_VALUE;
 
@@ -40,35 +41,34 @@ record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String>
      */
     void run() throws SQLException, IOException {
         Rowids.lowerInSystemTables(connection);
-        List<Map<String, Object>> objects = jdbc.queryForList(OBJECTS);
-        boolean hasVirtualTables = objects.stream().anyMatch(SchemaRepair::isVirtual);
-        for (Map<String, Object> object : objects) {
-            String type = text(object, "type");
-            String name = text(object, "name");
-            String table = text(object, "tbl_name");
-            boolean isTable = type.equals("table");
-            if (!isTable && namesReserved(name, text(object, "sql")) && (type.equals("view") || !isReserved(table))) {
-                leaveOut(type, name, "it refers to Lightraft's own tables");
-            } else if (!isTable
-                    && hasVirtualTables
-                    && ShadowTables.complaint(connection, text(object, "sql")) != null) {
-                leaveOut(type, name, "it modifies a shadow table of a virtual table");
-            } else if (type.equals("trigger") || type.equals("view")) {
-                checkWhatItReads(type, name, SqlText.parse(text(object, "sql")));
-            } else if (isVirtual(object)) {
-                checkVirtual(name);
-            } else if (isTable && !isReserved(name)) {
-                checkLargestRowid(name, text(object, "sql"));
+        SchemaReader schema = SchemaReader.of(connection);
+        List<SchemaObject> newestFirst = new ArrayList<>(schema.objects());
+        newestFirst.removeIf(object -> object.sql().isEmpty());
+        Collections.reverse(newestFirst);
+        boolean hasVirtualTables = newestFirst.stream().anyMatch(SchemaObject::isVirtualTable);
+        for (SchemaObject object : newestFirst) {
+            if (object.isVirtualTable()) {
+                checkVirtual(object.name());
+            } else if (!object.isStoredTable()) {
+                checkDependent(object, hasVirtualTables);
+            } else if (!isReserved(object.name())) {
+                checkLargestRowid(schema, object);
             }
         }
     }
 
-    private static String text(Map<String, Object> object, String column) {
-        return String.valueOf(object.get(column));
-    }
-
-    private static boolean isVirtual(Map<String, Object> object) {
-        return text(object, "sql").regionMatches(true, 0, "CREATE VIRTUAL", 0, 14);
+    /** Checks an index, a view or a trigger. */
+    private void checkDependent(SchemaObject object, boolean hasVirtualTables) throws SQLException {
+        String type = object.type().word();
+        String name = object.name();
+        boolean isOnOwnTable = object.type() != SchemaObject.Type.VIEW && isReserved(object.table());
+        if (namesReserved(name, object.sql()) && !isOnOwnTable) {
+            leaveOut(type, name, "it refers to Lightraft's own tables");
+        } else if (hasVirtualTables && ShadowTables.complaint(connection, object.sql()) != null) {
+            leaveOut(type, name, "it modifies a shadow table of a virtual table");
+        } else if (object.type() != SchemaObject.Type.INDEX) {
+            checkWhatItReads(type, name, SqlText.parse(object.sql()));
+        }
     }
 
     private static boolean isReserved(String name) {
@@ -176,20 +176,15 @@ record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String>
         }
     }
 
-    private void checkLargestRowid(String table, String sql) throws SQLException {
-        List<Map<String, Object>> columns = jdbc.queryForList("SELECT name, type, pk FROM pragma_table_info(?)", table);
+    private void checkLargestRowid(SchemaReader schema, SchemaObject object) throws SQLException {
+        String table = object.name();
         String rowid = Rowids.name(connection, "main", table);
-        if (rowid == null || AsciiCase.contains(sql, "autoincrement") || !has(table, rowid)) {
+        if (rowid == null || AsciiCase.contains(object.sql(), "autoincrement") || !has(table, rowid)) {
             return;
         }
-        boolean isKey = columns.stream()
-                .anyMatch(
-                        column -> !text(column, "pk").equals("0") && "INTEGER".equalsIgnoreCase(text(column, "type")));
-        boolean fires = SqliteConnections.number(
-                        jdbc,
-                        "SELECT count(*) FROM sqlite_schema WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE",
-                        table)
-                > 0;
+        boolean isKey = schema.columns(table).stream()
+                .anyMatch(column -> column.keyPosition() > 0 && column.type().equalsIgnoreCase("INTEGER"));
+        boolean fires = !schema.triggersOn(table).isEmpty();
         String renumber = "UPDATE " + Token.quoted(table) + " SET " + rowid + " = (SELECT coalesce(max(" + rowid
                 + "), 0) + 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " < " + LARGEST_ROWID + ") WHERE "
                 + rowid

@@ -8,6 +8,9 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
@@ -17,9 +20,11 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,21 +36,15 @@ import org.sqlite.SQLiteConnection;
  */
 final class SqliteImport {
 
-    /** Lists tables before everything else, and leaves out those that SQLite, Lightraft or a virtual table own. */
-    private static final String OBJECTS = "SELECT s.type, s.name, s.tbl_name, s.sql, l.type = 'virtual', l.wr"
-            + " FROM sqlite_schema s LEFT JOIN pragma_table_list l ON l.name = s.name AND s.type = 'table'"
-            + " WHERE s.sql NOT NULL AND l.type IS NOT 'shadow' AND s.tbl_name NOT LIKE 'sqlite\\_%' ESCAPE '\\'"
-            + " AND s.tbl_name NOT LIKE '\\_lightraft\\_%' ESCAPE '\\' ORDER BY s.type <> 'table', s.type = 'trigger', s.rowid";
-
-    private static final String COLUMNS = "SELECT name, type FROM pragma_table_xinfo(?) WHERE hidden = 0";
+    /** The order in which objects are created: tables first, and triggers last. */
+    private static final Comparator<SchemaObject> CREATION_ORDER = Comparator.comparing(
+                    (SchemaObject object) -> object.type() != SchemaObject.Type.TABLE)
+            .thenComparing(object -> object.type() == SchemaObject.Type.TRIGGER);
 
     private static final Pattern NOT_COPYABLE =
             Pattern.compile("(?i)\\bcontent\\s*=\\s*(''|\"\"|[,)])|\\blanguageid\\s*=");
     private static final Pattern WITHOUT_OWN_ROWS =
             Pattern.compile("(?i)\\busing\\s+\\W?(fts5vocab|fts4aux|fts3tokenize|dbstat)");
-
-    private record Definition(
-            String type, String name, String table, String sql, boolean isVirtual, boolean withoutRowid) {}
 
     private final SqlSession live;
     private final ImportOptions options;
@@ -61,23 +60,13 @@ final class SqliteImport {
 
     void run(Path path, boolean checksForeignKeys) throws IOException {
         try (SQLiteConnection source = SqliteConnections.openCopy(path)) {
-            List<Definition> all = Queries.list(
-                    source,
-                    OBJECTS,
-                    row -> new Definition(
-                            row.getString(1),
-                            row.getString(2),
-                            row.getString(3),
-                            row.getString(4),
-                            row.getBoolean(5),
-                            row.getBoolean(6)));
-            List<Definition> chosen = choose(all);
+            List<SchemaObject> chosen = choose(objectsOfUser(source));
             TargetTable existing = options.table() == null ? null : TargetTable.read(live, options.tableName());
             if (existing != null) {
                 fill(source, chosen.get(0), existing, checksForeignKeys);
                 return;
             }
-            for (Definition definition : chosen) {
+            for (SchemaObject definition : chosen) {
                 create(source, definition);
             }
         } catch (SQLException e) {
@@ -85,16 +74,26 @@ final class SqliteImport {
         }
     }
 
-    /** Returns everything, or the table that the user named, followed by its indexes and triggers. */
-    private List<Definition> choose(List<Definition> all) {
-        String wanted = options.table();
-        List<Definition> chosen = all.stream()
-                .filter(one -> wanted == null || AsciiCase.lower(one.table).equals(AsciiCase.lower(wanted)))
+    /** Leaves out what SQLite, Lightraft or a virtual table own. */
+    private static List<SchemaObject> objectsOfUser(SQLiteConnection source) throws SQLException {
+        Set<String> shadows = ShadowTables.names(source);
+        return SchemaReader.of(source).objects().stream()
+                .filter(object -> !object.isInternal())
+                .filter(object -> !(object.isStoredTable() && shadows.contains(object.name())))
+                .sorted(CREATION_ORDER)
                 .toList();
-        if (chosen.isEmpty() || !chosen.get(0).type.equals("table")) {
+    }
+
+    /** Returns everything, or the table that the user named, followed by its indexes and triggers. */
+    private List<SchemaObject> choose(List<SchemaObject> all) {
+        String wanted = options.table();
+        List<SchemaObject> chosen = all.stream()
+                .filter(one -> wanted == null || AsciiCase.lower(one.table()).equals(AsciiCase.lower(wanted)))
+                .toList();
+        if (chosen.isEmpty() || chosen.get(0).type() != SchemaObject.Type.TABLE) {
             List<String> tables = all.stream()
-                    .filter(one -> one.type.equals("table"))
-                    .map(Definition::name)
+                    .filter(one -> one.type() == SchemaObject.Type.TABLE)
+                    .map(SchemaObject::name)
                     .toList();
             throw new ImportException(
                     wanted == null || tables.isEmpty()
@@ -105,22 +104,23 @@ final class SqliteImport {
         return chosen;
     }
 
-    private void create(SQLiteConnection source, Definition definition) throws SQLException, IOException {
-        String name = definition.name;
+    private void create(SQLiteConnection source, SchemaObject definition) throws SQLException, IOException {
+        String name = definition.name();
         if (!live.rows(
                         "SELECT 1 FROM sqlite_schema WHERE name = ? COLLATE NOCASE AND (type = 'trigger') = ?",
                         name,
-                        definition.type.equals("trigger"))
+                        definition.type() == SchemaObject.Type.TRIGGER)
                 .isEmpty()) {
             throw new ImportException("the database already has " + shown(name) + ". Use --table NAME to import one"
                     + " table of the file, or to add its rows to the existing table");
         }
-        plan.run(definition.sql);
-        if (!definition.type.equals("table")
-                || definition.isVirtual
-                        && WITHOUT_OWN_ROWS.matcher(definition.sql).find()) {
+        plan.run(definition.sql());
+        if (definition.type() != SchemaObject.Type.TABLE
+                || definition.isVirtualTable()
+                        && WITHOUT_OWN_ROWS.matcher(definition.sql()).find()) {
             return;
-        } else if (definition.isVirtual && NOT_COPYABLE.matcher(definition.sql).find()) {
+        } else if (definition.isVirtualTable()
+                && NOT_COPYABLE.matcher(definition.sql()).find()) {
             throw new ImportException("the full-text table " + shown(name)
                     + " can't be copied, because it stores no content or uses the languageid option."
                     + " Import the other tables with --table NAME, or use load for the whole file");
@@ -135,7 +135,7 @@ final class SqliteImport {
         ImportPlan.Rows rows = copy(source, name, names, names);
         plan.insert(rows);
         plan.tables.add(new ImportResult.Table(name, true, rows.last() - rows.first() + 1, columns));
-        if (Rowids.hasAutoincrement(definition.sql)) {
+        if (Rowids.hasAutoincrement(definition.sql())) {
             String literal = Token.literal(name);
             for (long last : Queries.list(
                     source, "SELECT seq FROM sqlite_sequence WHERE name = ? LIMIT 1", row -> row.getLong(1), name)) {
@@ -145,22 +145,25 @@ final class SqliteImport {
         }
     }
 
-    private static @Nullable String rowidName(SQLiteConnection source, Definition table) throws SQLException {
-        if (table.withoutRowid || table.isVirtual && !table.sql.matches("(?is).*\\busing\\s+\\W?fts.*")) {
+    private static @Nullable String rowidName(SQLiteConnection source, SchemaObject table) throws SQLException {
+        boolean hasRowid = table.isVirtualTable()
+                ? table.sql().matches("(?is).*\\busing\\s+\\W?fts.*")
+                : SchemaReader.of(source).table(table).hasRowid();
+        if (!hasRowid) {
             return null;
         }
-        String name = Rowids.name(source, "main", table.name);
+        String name = Rowids.name(source, "main", table.name());
         return name != null && Rowids.ALIASES.contains(name) ? name : null;
     }
 
-    private void fill(SQLiteConnection source, Definition table, TargetTable existing, boolean checksForeignKeys)
+    private void fill(SQLiteConnection source, SchemaObject table, TargetTable existing, boolean checksForeignKeys)
             throws SQLException, IOException {
         List<String> from = new ArrayList<>();
         List<ImportResult.Column> to = new ArrayList<>();
-        for (ImportResult.Column column : columns(source, table.name)) {
+        for (ImportResult.Column column : columns(source, table.name())) {
             TableColumn target = existing.find(column.name());
             if (target == null && !options.ignoreUnknown()) {
-                throw new ImportException("table " + shown(table.name) + " has no column " + shown(column.name())
+                throw new ImportException("table " + shown(table.name()) + " has no column " + shown(column.name())
                         + ". Use --ignore-unknown to leave it out");
             } else if (target != null && !target.generated()) {
                 from.add(column.name());
@@ -172,7 +175,7 @@ final class SqliteImport {
         }
         ImportPlan.Rows rows = copy(
                 source,
-                table.name,
+                table.name(),
                 from,
                 to.stream().map(ImportResult.Column::name).toList());
         plan.insert(rows);
@@ -183,7 +186,10 @@ final class SqliteImport {
     }
 
     private static List<ImportResult.Column> columns(SQLiteConnection source, String table) throws SQLException {
-        return Queries.list(source, COLUMNS, row -> new ImportResult.Column(row.getString(1), row.getString(2)), table);
+        return SchemaReader.of(source).columns(table).stream()
+                .filter(column -> column.kind() == TableColumn.Kind.ORDINARY)
+                .map(column -> new ImportResult.Column(column.name(), column.type()))
+                .toList();
     }
 
     private ImportPlan.Rows copy(SQLiteConnection source, String table, List<String> from, List<String> to)
