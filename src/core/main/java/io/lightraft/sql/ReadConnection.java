@@ -8,25 +8,17 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.CachedStatement;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.ConnectionSettings;
-import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.PageCache;
-import io.lightraft.sql.connection.Parameters;
-import io.lightraft.sql.connection.Prepared;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StatementCache;
-import io.lightraft.sql.connection.ViewColumns;
-import io.lightraft.sql.function.DateFunctions;
 import io.lightraft.sql.function.OverridingFunction;
-import io.lightraft.sql.guard.LongTexts;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.watchdog.LengthLimit;
 import io.lightraft.sql.watchdog.StatementWatch;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -57,9 +49,6 @@ final class ReadConnection extends ProgressHandler {
     /** How many opcodes SQLite runs between calls of the progress handler: about a tenth of a millisecond. */
     private static final int OPCODES = 10_000;
 
-    /** A query that makes SQLite notice a schema change. Merely preparing a statement, as for EXPLAIN, doesn't. */
-    private static final String READ_SCHEMA = "SELECT 1 FROM sqlite_schema LIMIT 0";
-
     private static final String TOO_MANY_STUCK =
             "busy: too many full-text or json_patch queries are stuck on this node and can't be interrupted."
                     + " Retry later, or on another node.";
@@ -76,13 +65,9 @@ final class ReadConnection extends ProgressHandler {
 
     private final ConnectionSettings settings;
     private final StatementCache statements;
-    private final DateFunctions dates;
-    private final LongTexts texts;
+    private final QueryRunner queries;
     private final StatementWatch watch;
     private final PageCache cache;
-
-    /** How many rows of the current statement were sent. */
-    private long rowsSent;
 
     private @Nullable Session session;
     private Settings ofSession = Settings.NONE;
@@ -105,18 +90,17 @@ final class ReadConnection extends ProgressHandler {
         }
         settings = new ConnectionSettings(connection);
         statements = new StatementCache(connection);
+        watch = watchdog.watch(connection);
         try {
             cache.applyTo(connection);
             sessionFunction("last_insert_rowid", Session::lastInsertRowid);
             sessionFunction("changes", Session::rowsAffected);
-            dates = DateFunctions.ofReader(connection);
-            texts = LongTexts.ofReader(
-                    connection, Math.max(limits.maxValueBytes(), ClusterLimits.DEFAULT.maxValueBytes()));
+            queries = new QueryRunner(connection, statements, watch, limits);
         } catch (SQLException e) {
+            watch.close();
             connection.close();
             throw e;
         }
-        watch = watchdog.watch(connection);
         lease = new ReaderLease(watch);
         setHandler(connection, OPCODES, this);
     }
@@ -163,7 +147,7 @@ final class ReadConnection extends ProgressHandler {
         session = null;
         try {
             statements.execute("ROLLBACK");
-            return !texts.isReplaced() && !settings.needsReopen();
+            return !queries.hasReplacedFunctions() && !settings.needsReopen();
         } catch (SQLException e) {
             return false;
         }
@@ -269,10 +253,7 @@ final class ReadConnection extends ProgressHandler {
 
     /** Returns the result columns of a statement, without running it. */
     List<Column> columns(String sql) throws SQLException {
-        statements.execute(READ_SCHEMA);
-        try (PreparedStatement prepared = connection.prepareStatement(sql)) {
-            return Cursor.describe(prepared);
-        }
+        return queries.columns(sql);
     }
 
     /** Runs an integrity check on a separate connection that, unlike a reader, knows the CHECK constraints. */
@@ -281,79 +262,20 @@ final class ReadConnection extends ProgressHandler {
         try {
             setHandler(checker.connection, OPCODES, this); // it shares this reader's lease
             checker.settings.use(ofSession);
-            checker.dates.use(System.currentTimeMillis());
-            checker.stream(statement, sink, -1);
+            checker.queries.run(statement, sink);
         } finally {
             checker.close();
         }
     }
 
     private void stream(Statement statement, ResultSink sink) throws IOException, SQLException {
-        if (!mayBeKept(statement.sql())
-                && INTEGRITY_CHECK.matcher(statement.sql()).lookingAt()) {
+        String sql = statement.sql();
+        if (sql.regionMatches(true, 0, "PRAGMA", 0, 6)
+                && INTEGRITY_CHECK.matcher(sql).lookingAt()) {
             check(statement, sink);
-            return;
+        } else {
+            queries.run(statement, sink);
         }
-        dates.use(System.currentTimeMillis());
-        boolean limited = texts.limit(statement.sql());
-        rowsSent = -1;
-        while (true) {
-            try {
-                stream(statement, sink, rowsSent);
-                return;
-            } catch (SQLException e) {
-                if (texts.isTooComplex(e)) {
-                    texts.allowLongPatterns(statement, rowsSent > 0);
-                } else if (limited && LongTexts.isTooLong(e)) {
-                    texts.replaceFunctions();
-                    limited = false;
-                } else {
-                    throw e;
-                }
-            } finally {
-                texts.unlimit();
-            }
-        }
-    }
-
-    /**
-     * @param known how many rows to skip, as an earlier attempt sent them in the same order; -1 on the first attempt
-     */
-    private void stream(Statement statement, ResultSink sink, long known) throws IOException, SQLException {
-        boolean mayBeKept = mayBeKept(statement.sql());
-        if (!mayBeKept) {
-            statements.execute(READ_SCHEMA);
-        }
-        ViewColumns.learnFor(statement.sql(), connection);
-        CachedStatement cached = statements.get(statement.sql());
-        try (Prepared query = mayBeKept ? cached.take() : cached.prepare()) {
-            Parameters.bind(query, statement);
-            try (Cursor cursor = new Cursor(query)) {
-                if (known < 0) {
-                    sink.columns(cursor.columns());
-                    rowsSent = 0;
-                }
-                long skip = known;
-                for (@Nullable Object[] row = cursor.next(); row != null; row = cursor.next()) {
-                    if (watch.stopReason() != null) {
-                        throw new SQLException(lease.whyEnded());
-                    }
-                    if (skip-- > 0) {
-                        continue;
-                    }
-                    sink.row(row);
-                    rowsSent++;
-                }
-            }
-            if (mayBeKept) {
-                query.keep();
-            }
-        }
-    }
-
-    /** Whether a statement may stay prepared. EXPLAIN and PRAGMA may not: preparing them fixes part of their answer. */
-    private static boolean mayBeKept(String sql) {
-        return StatementCache.accepts(sql) && sql.regionMatches(true, 0, "SELECT", 0, 6);
     }
 
     private void checkTime() throws SQLException {
@@ -387,7 +309,7 @@ final class ReadConnection extends ProgressHandler {
     private void close() throws SQLException {
         try {
             connection.close();
-            dates.close();
+            queries.close();
         } finally {
             watch.close();
         }

@@ -168,6 +168,17 @@ class ReaderPoolTests {
     }
 
     @Test
+    void aQueryThatWasRunBeforeHasTheColumnsOfItsSnapshot() throws IOException {
+        String query = "WITH rows AS (SELECT * FROM t) SELECT * FROM rows";
+        answers("BEGIN READONLY");
+        assertThat(answers(query)).contains("columns [a]");
+        Log.run(node.machine, "ALTER TABLE t RENAME COLUMN a TO b");
+        assertThat(answers(query)).contains("columns [a]");
+        answers("COMMIT");
+        assertThat(answers(query)).contains("columns [b]");
+    }
+
+    @Test
     void aQueryThatHasFailedRunsAgainWithOtherValues() throws IOException {
         String sql = "SELECT abs(?)";
         assertThat(answers(sql, -1L)).contains("row [1]");

@@ -17,6 +17,7 @@ import org.sqlite.SQLiteConnection;
 public final class StatementCache {
 
     private static final int MAX_STATEMENTS = 128;
+    private static final int FEW_STATEMENTS = 16;
     /** Longer texts contain literal values, and are rarely sent twice. */
     private static final int MAX_CHARS = 4_000;
 
@@ -24,6 +25,7 @@ public final class StatementCache {
     private final Map<String, CachedStatement> statements = new LinkedHashMap<>(MAX_STATEMENTS, 0.75f, true);
 
     private final SQLiteConnection connection;
+    private int capacity = MAX_STATEMENTS;
 
     public StatementCache(SQLiteConnection connection) {
         this.connection = connection;
@@ -43,13 +45,23 @@ public final class StatementCache {
         if (statement == null) {
             statement = new CachedStatement(connection, sql, true);
             statements.put(sql, statement);
-            if (statements.size() > MAX_STATEMENTS) {
-                Iterator<CachedStatement> all = statements.values().iterator();
-                all.next().evict();
-                all.remove();
-            }
+            evictExcess();
         }
         return statement;
+    }
+
+    /** Sets whether to keep only a few statements. Each takes tens of kilobytes, which adds up over many connections. */
+    public void keepFew(boolean few) {
+        capacity = few ? FEW_STATEMENTS : MAX_STATEMENTS;
+        evictExcess();
+    }
+
+    private void evictExcess() {
+        while (statements.size() > capacity) {
+            Iterator<CachedStatement> all = statements.values().iterator();
+            all.next().evict();
+            all.remove();
+        }
     }
 
     /** Runs one of Lightraft's own statements, and ignores its rows. */

@@ -17,13 +17,7 @@ public final class ViewColumns {
 
     private ViewColumns() {}
 
-    /** Makes SQLite learn the columns of all views, if the user's statement may use table_list. */
-    public static void learnFor(String sql, Connection connection) throws SQLException {
-        if (mayListTables(sql)) {
-            learn(connection);
-        }
-    }
-
+    /** Whether a user's statement may use table_list, and so needs {@link #learn} first. */
     public static boolean mayListTables(String sql) {
         for (int at = sql.indexOf('_'); at >= 0; at = sql.indexOf('_', at + 1)) {
             if (sql.regionMatches(true, at - LIST.indexOf('_'), LIST, 0, LIST.length())) {

@@ -125,6 +125,10 @@ final class TransactionConnection {
         }
     }
 
+    void keepFewStatements(boolean few) {
+        writer.cache().keepFew(few);
+    }
+
     boolean beganAsWriter() {
         return beganAsWriter;
     }

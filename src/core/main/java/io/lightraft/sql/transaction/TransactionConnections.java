@@ -20,6 +20,9 @@ final class TransactionConnections {
     private static final int MIN_IDLE = 4;
     private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** How many connections keep all their statements prepared. This bounds the memory of hundreds of snapshots. */
+    private static final int MAX_FULL_CACHES = 40;
+
     private record Idle(TransactionConnection connection, long sinceNanos) {}
 
     private final SqliteStateMachine machine;
@@ -45,11 +48,13 @@ final class TransactionConnections {
      */
     TransactionConnection begin(SessionValues session, boolean writes) throws SQLException, TransactionEndedException {
         TransactionConnection connection;
+        boolean isOneOfMany;
         synchronized (this) {
             if (closedFor != null) {
                 throw new TransactionEndedException(closedFor);
             }
             lent++;
+            isOneOfMany = !writes && lent > MAX_FULL_CACHES;
             if (writes && writer != null) {
                 connection = writer;
                 writer = null;
@@ -63,6 +68,7 @@ final class TransactionConnections {
                 connection = null;
             }
             connection = connection != null ? connection : new TransactionConnection(machine, watchdog);
+            connection.keepFewStatements(isOneOfMany);
             connection.begin(session, writes);
             connection.start(session);
             return connection;

@@ -1,0 +1,152 @@
+package io.lightraft.sql;
+
+import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.connection.CachedStatement;
+import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.Cursor;
+import io.lightraft.sql.connection.Parameters;
+import io.lightraft.sql.connection.Prepared;
+import io.lightraft.sql.connection.StatementCache;
+import io.lightraft.sql.connection.ViewColumns;
+import io.lightraft.sql.function.DateFunctions;
+import io.lightraft.sql.guard.LongTexts;
+import io.lightraft.sql.watchdog.StatementWatch;
+import java.io.IOException;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * Runs queries on a reader, in the caller's read transaction. A query's text is examined and prepared once for each
+ * version of the schema. Used by one thread at a time.
+ */
+final class QueryRunner implements AutoCloseable {
+
+    /** A query that makes SQLite notice a schema change. Merely preparing a statement, as for EXPLAIN, doesn't. */
+    private static final String READ_SCHEMA = "SELECT 1 FROM sqlite_schema LIMIT 0";
+
+    /**
+     * What a query's text means for running it.
+     *
+     * @param staysPrepared false for EXPLAIN and PRAGMA: preparing them fixes part of their answer
+     * @param limitsTexts whether it has calls that are slow on long texts
+     */
+    private record Facts(boolean staysPrepared, boolean listsTables, boolean limitsTexts) {}
+
+    private final SQLiteConnection connection;
+    private final StatementCache statements;
+    private final StatementWatch watch;
+    private final DateFunctions dates;
+    private final LongTexts texts;
+    private long schemaVersion = Long.MIN_VALUE;
+
+    /** How many rows of the current query were sent; -1 until its columns were. */
+    private long rowsSent;
+
+    QueryRunner(SQLiteConnection connection, StatementCache statements, StatementWatch watch, ClusterLimits limits)
+            throws SQLException {
+        this.connection = connection;
+        this.statements = statements;
+        this.watch = watch;
+        dates = DateFunctions.ofReader(connection);
+        texts = LongTexts.ofReader(connection, Math.max(limits.maxValueBytes(), ClusterLimits.DEFAULT.maxValueBytes()));
+    }
+
+    /** Passes a query's columns and rows to the sink, but not their end. */
+    void run(Statement statement, ResultSink sink) throws IOException, SQLException {
+        followSchema();
+        CachedStatement cached = statements.get(statement.sql());
+        Facts facts = facts(cached);
+        if (facts.listsTables) {
+            ViewColumns.learn(connection);
+        }
+        dates.use(System.currentTimeMillis());
+        boolean limited = facts.limitsTexts && texts.limit(statement.sql());
+        rowsSent = -1;
+        while (true) {
+            try (Prepared query = cached.take()) {
+                stream(query, statement, sink);
+                if (facts.staysPrepared) {
+                    query.keep();
+                }
+                return;
+            } catch (SQLException e) {
+                if (texts.isTooComplex(e)) {
+                    texts.allowLongPatterns(statement, rowsSent > 0);
+                } else if (limited && LongTexts.isTooLong(e)) {
+                    texts.replaceFunctions();
+                    limited = false;
+                } else {
+                    throw e;
+                }
+            } finally {
+                texts.unlimit();
+            }
+        }
+    }
+
+    /** Skips the rows that an earlier attempt has sent, which came in the same order. */
+    private void stream(Prepared query, Statement statement, ResultSink sink) throws IOException, SQLException {
+        Parameters.bind(query, statement);
+        try (Cursor cursor = new Cursor(query, true)) {
+            if (rowsSent < 0) {
+                sink.columns(cursor.columns());
+                rowsSent = 0;
+            }
+            long number = 0;
+            for (@Nullable Object[] row = cursor.next(); row != null; row = cursor.next()) {
+                if (watch.stopReason() != null) { // the interrupt may have come while the sink had the last row
+                    throw new SQLException("interrupted");
+                }
+                if (number++ == rowsSent) {
+                    sink.row(row);
+                    rowsSent++;
+                }
+            }
+        }
+    }
+
+    /** Returns the result columns of a statement, without running it. */
+    List<Column> columns(String sql) throws SQLException {
+        followSchema();
+        try (PreparedStatement prepared = connection.prepareStatement(sql)) {
+            return Cursor.describe(prepared);
+        }
+    }
+
+    /** Forgets what is known about queries if the snapshot has another schema than the last one. */
+    private void followSchema() throws SQLException {
+        long version = statements.number("PRAGMA schema_version");
+        if (version != schemaVersion) {
+            statements.clear();
+            texts.forgetSchema();
+            statements.execute(READ_SCHEMA);
+            schemaVersion = version;
+        }
+    }
+
+    private Facts facts(CachedStatement cached) throws SQLException {
+        if (cached.attachment() instanceof Facts known) {
+            return known;
+        }
+        String sql = cached.sql();
+        Facts facts = new Facts(
+                cached.head().verb().equals("SELECT"), ViewColumns.mayListTables(sql), texts.hasSlowCalls(sql));
+        cached.attach(facts);
+        return facts;
+    }
+
+    /** Whether a query has replaced SQLite's functions by slower ones, so that the connection should not be reused. */
+    boolean hasReplacedFunctions() {
+        return texts.isReplaced();
+    }
+
+    @Override
+    public void close() throws SQLException {
+        dates.close();
+    }
+}
