@@ -1,6 +1,5 @@
 package io.lightraft.app.config;
 
-import com.electronwill.nightconfig.core.UnmodifiableConfig;
 import com.electronwill.nightconfig.core.io.ParsingException;
 import com.electronwill.nightconfig.toml.TomlParser;
 import io.lightraft.common.HostPort;
@@ -13,14 +12,11 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Reads {@code lightraft.toml}. Every mistake in it is a {@link StartupException} that names the line. */
 public final class ConfigFile {
@@ -68,24 +64,12 @@ public final class ConfigFile {
         String text = content.startsWith("\uFEFF") ? content.substring(1) : content;
         CountingReader reader = new CountingReader(text);
         try {
-            JsonNode values = JsonMapper.shared().valueToTree(plain(new TomlParser().parse(reader)));
+            Map<String, Object> values = TomlBlock.keysOf(new TomlParser().parse(reader));
             return new ConfigFile(new TomlBlock(file, lines(text), "", values)).cluster();
         } catch (ParsingException e) {
             throw new StartupException(file + ":" + reader.line + ": not valid TOML: "
                     + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
         }
-    }
-
-    /** Converts the parser's blocks to plain maps, which Jackson can turn into a tree. */
-    private static Object plain(Object value) {
-        if (value instanceof UnmodifiableConfig block) {
-            Map<String, Object> values = new LinkedHashMap<>();
-            block.entrySet().forEach(entry -> values.put(entry.getKey(), plain(entry.getRawValue())));
-            return values;
-        }
-        return value instanceof List<?> list
-                ? list.stream().map(ConfigFile::plain).toList()
-                : value;
     }
 
     /**
@@ -134,7 +118,7 @@ public final class ConfigFile {
                 block("limits").read(Limits.DEFAULT),
                 http(),
                 security(keys),
-                root.values().has("backup") ? block("backup").read(BackupConfig.DEFAULT) : null);
+                root.has("backup") ? block("backup").read(BackupConfig.DEFAULT) : null);
     }
 
     private DriverConfig driver() {
@@ -183,8 +167,8 @@ public final class ConfigFile {
     }
 
     private SecurityConfig security(ClusterBlock cluster) {
-        TlsFiles peers = root.values().has("peerTls") ? block("peerTls").read(new TlsFiles("", "", "")) : null;
-        TlsFiles clients = root.values().has("clientTls") ? block("clientTls").read(new TlsFiles("", "", null)) : null;
+        TlsFiles peers = root.has("peerTls") ? block("peerTls").read(new TlsFiles("", "", "")) : null;
+        TlsFiles clients = root.has("clientTls") ? block("clientTls").read(new TlsFiles("", "", null)) : null;
         if (peers != null && cluster.secretFile() != null) {
             throw root.wrong("cluster.secretFile", "cannot be combined with [peerTls]; remove one of them");
         }
@@ -198,11 +182,14 @@ public final class ConfigFile {
     }
 
     private TomlBlock block(String name) {
-        JsonNode values = root.values().path(name);
-        if (!values.isMissingNode() && !values.isObject()) {
+        if (!root.has(name)) {
+            return new TomlBlock(root.file(), root.lines(), name, Map.of());
+        }
+        TomlBlock block = root.child(name, root.values().get(name));
+        if (block == null) {
             throw root.wrong(name, "must be a section: [" + name + "]");
         }
-        return new TomlBlock(root.file(), root.lines(), name, values);
+        return block;
     }
 
     /** Counts the lines read. The parser's errors have no line number, but they are on the last line read. */

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /** Reads the {@code [[nodes]]} blocks: one for each node, or a single one with {@code count}. */
 final class NodeBlocks {
@@ -37,21 +36,27 @@ final class NodeBlocks {
     }
 
     Nodes read() {
-        JsonNode values = root.values().path("nodes");
-        if (values.isObject() && isPattern(values)) {
-            return pattern(new TomlBlock(root.file(), root.lines(), "nodes", values));
+        Object values = root.values().get("nodes");
+        TomlBlock single = root.child("nodes", values);
+        if (single != null && isPattern(single)) {
+            return pattern(single);
         }
-        if (!values.isArray() || values.isEmpty()) {
+        List<TomlBlock> blocks = new ArrayList<>();
+        List<?> list = values instanceof List<?> elements ? elements : List.of();
+        for (Object element : list) {
+            TomlBlock block = root.child("nodes[" + blocks.size() + "]", element);
+            if (block != null) {
+                blocks.add(block);
+            }
+        }
+        if (blocks.isEmpty() || blocks.size() < list.size()) {
             throw root.wrong("nodes", "must be [[nodes]] blocks, one for each node");
         }
-        List<TomlBlock> blocks = IntStream.range(0, values.size())
-                .mapToObj(i -> new TomlBlock(root.file(), root.lines(), "nodes[" + i + "]", values.get(i)))
-                .toList();
         for (TomlBlock block : blocks) {
-            if (isPattern(block.values())) {
+            if (isPattern(block)) {
                 if (blocks.size() > 1) {
                     throw block.wrong(
-                            block.values().has("count") ? "count" : "host",
+                            block.has("count") ? "count" : "host",
                             "describes all nodes, so there can be no other [[nodes]] block");
                 }
                 return pattern(block);
@@ -64,7 +69,7 @@ final class NodeBlocks {
         return new Nodes(nodes, null);
     }
 
-    private static boolean isPattern(JsonNode block) {
+    private static boolean isPattern(TomlBlock block) {
         return block.has("count") || block.has("host");
     }
 

@@ -1,13 +1,16 @@
 package io.lightraft.app.config;
 
+import com.electronwill.nightconfig.core.UnmodifiableConfig;
 import java.lang.reflect.RecordComponent;
+import java.time.temporal.Temporal;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.util.ReflectionUtils;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A block of {@code lightraft.toml}, which can be read into a record: each component is a key.
@@ -16,7 +19,28 @@ import tools.jackson.databind.JsonNode;
  * @param lines the line number of each block and key in the file
  * @param name the block's name, such as {@code limits} or {@code nodes[1]}
  */
-record TomlBlock(String file, Map<String, Integer> lines, String name, JsonNode values) {
+record TomlBlock(String file, Map<String, Integer> lines, String name, Map<String, ?> values) {
+
+    /** Returns a block within this one, or null if the value is something else. */
+    @Nullable
+    TomlBlock child(String childName, @Nullable Object value) {
+        if (!(value instanceof UnmodifiableConfig block)) {
+            return null;
+        }
+        return new TomlBlock(file, lines, childName, keysOf(block));
+    }
+
+    static Map<String, Object> keysOf(UnmodifiableConfig block) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        for (UnmodifiableConfig.Entry entry : block.entrySet()) {
+            values.put(entry.getKey(), entry.getRawValue());
+        }
+        return values;
+    }
+
+    boolean has(String key) {
+        return values.containsKey(key);
+    }
 
     /**
      * Reads and validates the block as a record of the same type as the defaults.
@@ -33,7 +57,7 @@ record TomlBlock(String file, Map<String, Integer> lines, String name, JsonNode 
     }
 
     void refuseUnknown(Collection<String> known) {
-        for (String key : values.propertyNames()) {
+        for (String key : values.keySet()) {
             if (!known.contains(key)) {
                 throw wrong(key, "is an unknown key; valid keys are " + String.join(", ", known));
             }
@@ -49,7 +73,7 @@ record TomlBlock(String file, Map<String, Integer> lines, String name, JsonNode 
 
     private @Nullable Object value(RecordComponent component, Record defaults) {
         String key = component.getName();
-        JsonNode value = values.get(key);
+        Object value = values.get(key);
         if (value == null) {
             ReflectionUtils.makeAccessible(component.getAccessor());
             Object usual = ReflectionUtils.invokeMethod(component.getAccessor(), defaults);
@@ -62,30 +86,48 @@ record TomlBlock(String file, Map<String, Integer> lines, String name, JsonNode 
             return number(key, value, component.getAnnotation(Range.class));
         }
         if (component.getType() == boolean.class) {
-            if (!value.isBoolean()) {
-                throw wrong(key, "must be true or false, but is " + value);
+            if (!(value instanceof Boolean)) {
+                throw wrong(key, "must be true or false, but is " + shown(value));
             }
-            return value.asBoolean();
+            return value;
         }
         if (component.getType() == List.class) {
-            if (!value.isArray() || !value.valueStream().allMatch(JsonNode::isString)) {
-                throw wrong(key, "must be a list of quoted strings, but is " + value);
+            if (!(value instanceof List<?> list) || !list.stream().allMatch(String.class::isInstance)) {
+                throw wrong(key, "must be a list of quoted strings, but is " + shown(value));
             }
-            return value.valueStream().map(JsonNode::asString).toList();
+            return List.copyOf(list);
         }
-        if (!value.isString() || value.asString().isBlank()) {
-            throw wrong(key, "must be a quoted string, but is " + value);
+        boolean isText = value instanceof String || value instanceof Temporal;
+        if (!isText || value.toString().isBlank()) {
+            throw wrong(key, "must be a quoted string, but is " + shown(value));
         }
-        return value.asString();
+        return value.toString();
     }
 
-    private int number(String key, JsonNode value, Range range) {
-        if (!value.isIntegralNumber()) {
-            throw wrong(key, "must be a whole number, but is " + value);
+    private int number(String key, Object value, Range range) {
+        if (!(value instanceof Integer || value instanceof Long)) {
+            throw wrong(key, "must be a whole number, but is " + shown(value));
         }
-        if (!value.canConvertToInt() || value.asInt() < range.min() || value.asInt() > range.max()) {
-            throw wrong(key, "must be between " + range.min() + " and " + range.max() + ", but is " + value);
+        long number = ((Number) value).longValue();
+        if (number < range.min() || number > range.max()) {
+            throw wrong(key, "must be between " + range.min() + " and " + range.max() + ", but is " + number);
         }
-        return value.asInt();
+        return (int) number;
+    }
+
+    /** Formats a wrong value. Only this loads Jackson, which would take a quarter of a command's start. */
+    private static String shown(Object value) {
+        return JsonMapper.shared().writeValueAsString(plain(value));
+    }
+
+    private static Object plain(Object value) {
+        if (value instanceof UnmodifiableConfig block) {
+            Map<String, Object> values = keysOf(block);
+            values.replaceAll((key, inner) -> plain(inner));
+            return values;
+        }
+        return value instanceof List<?> list
+                ? list.stream().map(TomlBlock::plain).toList()
+                : value;
     }
 }
