@@ -38,6 +38,14 @@ final class BatchApplier {
     private static final String TEMPORARY_OBJECTS =
             "SELECT count(*) FROM sqlite_temp_schema WHERE name NOT GLOB '_lightraft*'";
 
+    /** How an attempt to apply a batch ended. */
+    private sealed interface Attempt {}
+
+    private record Committed(List<List<StatementResult>> results) implements Attempt {}
+
+    /** Nothing was changed: an entry rolled the transaction back, or was refused. The entry has recorded why. */
+    private record RolledBack() implements Attempt {}
+
     final RunningEntry running = new RunningEntry();
     volatile BiConsumer<CommittedEntry, Command> beforeEachCommand = (entry, command) -> {};
 
@@ -190,12 +198,12 @@ final class BatchApplier {
         if (batch.isEmpty()) {
             return;
         }
-        List<List<StatementResult>> done = transactionWithRetries(batch);
-        while (done == null && batch.size() == 1) {
-            done = transactionWithRetries(batch); // again; the statement that lost it now just fails
+        Attempt attempt = transactionWithRetries(batch);
+        while (attempt instanceof RolledBack && batch.size() == 1) {
+            attempt = transactionWithRetries(batch); // again; the statement that lost it now just fails
         }
-        if (done != null) {
-            results.addAll(done);
+        if (attempt instanceof Committed committed) {
+            results.addAll(committed.results);
             return;
         }
         for (DecodedEntry work : batch) {
@@ -203,11 +211,8 @@ final class BatchApplier {
         }
     }
 
-    /**
-     * Applies a batch in one transaction. Returns null, with nothing changed, if an entry rolled the transaction back
-     * or COMMIT refused it.
-     */
-    private @Nullable List<List<StatementResult>> transaction(List<DecodedEntry> batch) throws SQLException {
+    /** Applies a batch in one transaction. */
+    private Attempt transaction(List<DecodedEntry> batch) throws SQLException {
         DecodedEntry first = batch.get(0);
         if (first.command() instanceof Command.Load load && first.refused().isEmpty()) {
             return load(first, load);
@@ -219,10 +224,10 @@ final class BatchApplier {
         try {
             for (DecodedEntry work : batch) {
                 CommandOutcome outcome = execute(work, next);
-                boolean conflict = outcome != null && outcome.is(Replay.CONFLICT);
+                boolean conflict = outcome != null && outcome.kind() == CommandOutcome.Kind.CONFLICT;
                 if (batch.size() > 1 && (conflict || changedPlanning(work))) {
                     database.writer().rollback();
-                    return null;
+                    return new RolledBack();
                 } else if (conflict) {
                     database.writer().rollback();
                     begin(work);
@@ -240,7 +245,7 @@ final class BatchApplier {
             InternalTables.write(database.writer(), next);
         } catch (CommandExecutor.TransactionLost lost) {
             database.writer().rollback();
-            return null;
+            return new RolledBack();
         }
         try {
             database.writer().commit();
@@ -251,11 +256,11 @@ final class BatchApplier {
             }
             database.writer().rollback();
             batch.get(0).refused().addAll(Collections.nCopies(results.size(), SqlErrors.failed(e)));
-            return null;
+            return new RolledBack();
         }
         database.committed(next);
         hashes.applied(states);
-        return done;
+        return new Committed(done);
     }
 
     private @Nullable CommandOutcome execute(DecodedEntry work, AppliedState from)
@@ -276,8 +281,8 @@ final class BatchApplier {
                 && database.writer().needsReopen();
     }
 
-    /** Replaces the whole database with a loaded one. Like {@link #transaction}, returns null if it was refused. */
-    private @Nullable List<List<StatementResult>> load(DecodedEntry work, Command.Load load) throws SQLException {
+    /** Replaces the whole database with a loaded one. */
+    private Attempt load(DecodedEntry work, Command.Load load) throws SQLException {
         applying = work.entry().index();
         running.start(work, null);
         List<StatementResult> done = List.of(StatementResult.NOTHING);
@@ -288,17 +293,17 @@ final class BatchApplier {
                 .replacePresent(next, work.parts() == null ? null : work.parts().command());
         if (refusal != null) {
             work.refused().add(refusal);
-            return null;
+            return new RolledBack();
         }
         gate.nextGeneration();
-        return List.of(done);
+        return new Committed(List.of(done));
     }
 
     /**
      * Runs {@link #transaction}, and retries while the disk is full or another program has the file locked. Neither may
      * ever become an entry's result.
      */
-    private @Nullable List<List<StatementResult>> transactionWithRetries(List<DecodedEntry> batch) throws SQLException {
+    private Attempt transactionWithRetries(List<DecodedEntry> batch) throws SQLException {
         DiskSpaceWaiter waiter = diskSpaceWaiter;
         boolean waits = false;
         try {
@@ -313,7 +318,7 @@ final class BatchApplier {
                     String impediment = impediment(locked);
                     long written = locked ? 0 : WriteAheadLog.discardRolledBack(database.writer());
                     if (written > 0 && batch.size() > 1) {
-                        return null; // to find out which entry writes so much
+                        return new RolledBack(); // to find out which entry writes so much
                     }
                     running.blockedBy(isAmplified(batch.get(0), written) ? Obstacle.OWN_OUTPUT : Obstacle.DISK);
                     waits = waiter.awaitDiskSpace(impediment, !waits);

@@ -144,7 +144,7 @@ public final class CommandExecutor implements AutoCloseable {
             Map<Integer, StatementResult.Failed> knownLost)
             throws TransactionLost, SQLException {
         if (knownLost.containsValue(StatementRunner.TOO_HEAVY)) {
-            return CommandOutcome.of(List.of(StatementRunner.TOO_HEAVY), from);
+            return CommandOutcome.tooHeavy(from);
         }
         lost = knownLost;
         Moment moment = new Moment(header.clockMillis(), header.seed());
@@ -186,7 +186,7 @@ public final class CommandExecutor implements AutoCloseable {
         if (atomic) {
             counts.runSavepointStatement(EntrySavepoint.RELEASE);
         }
-        return new CommandOutcome(results, counts.rowid(), counts.rowsAffected(), true);
+        return CommandOutcome.ran(results, counted());
     }
 
     /** Begins a transaction whose statements arrive one at a time. Its work is not limited. */

@@ -4,23 +4,47 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.table.AppliedState;
 import java.util.List;
 
-/**
- * The results of a command, and the values that its session sees afterwards.
- *
- * @param ran whether its statements ran now, and their changes are kept
- */
-record CommandOutcome(List<StatementResult> results, long lastInsertRowid, long rowsAffected, boolean ran) {
+/** What became of a command, its results, and the values that its session sees afterwards. */
+record CommandOutcome(Kind kind, List<StatementResult> results, long lastInsertRowid, long rowsAffected) {
+
+    enum Kind {
+        /** Its statements ran now, and their changes are kept. */
+        RAN,
+        /** It has results without running a statement, for example those stored under its idempotency key. */
+        ANSWERED,
+        /** Nothing was done; it has to run on the leader first. */
+        TOO_HEAVY,
+        /** It is a transaction that no longer gives the results that its client saw. The caller must roll back. */
+        CONFLICT
+    }
+
+    static CommandOutcome ran(List<StatementResult> results, StatementResult.Changed counts) {
+        return new CommandOutcome(Kind.RAN, results, counts.lastInsertRowid(), counts.rowsAffected());
+    }
 
     /** The outcome of a command that leaves the session as it was. */
     static CommandOutcome of(List<StatementResult> results, AppliedState from) {
-        return new CommandOutcome(results, from.lastInsertRowid(), from.rowsAffected(), false);
+        return unchanged(Kind.ANSWERED, results, from);
     }
 
-    /**
-     * Whether the only result is the given marker, {@link Replay#CONFLICT} or {@link StatementRunner#TOO_HEAVY}.
-     * Nothing was done then.
-     */
-    boolean is(StatementResult.Failed special) {
-        return results.size() == 1 && results.get(0) == special;
+    static CommandOutcome tooHeavy(AppliedState from) {
+        return unchanged(Kind.TOO_HEAVY, List.of(StatementRunner.TOO_HEAVY), from);
+    }
+
+    static CommandOutcome conflict(AppliedState from) {
+        return unchanged(Kind.CONFLICT, List.of(Replay.CONFLICT), from);
+    }
+
+    private static CommandOutcome unchanged(Kind kind, List<StatementResult> results, AppliedState from) {
+        return new CommandOutcome(kind, results, from.lastInsertRowid(), from.rowsAffected());
+    }
+
+    boolean ran() {
+        return kind == Kind.RAN;
+    }
+
+    /** Whether the results are the command's last word, and so are stored under its idempotency key. */
+    boolean isFinal() {
+        return kind == Kind.RAN || kind == Kind.ANSWERED;
     }
 }

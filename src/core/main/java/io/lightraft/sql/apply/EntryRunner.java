@@ -151,11 +151,11 @@ final class EntryRunner {
         }
         CommandOutcome outcome = work.refused().isEmpty()
                 ? runCommand(work, command, header, from, clockMillis)
-                : new CommandOutcome(work.refused(), from.lastInsertRowid(), 0, false);
+                : new CommandOutcome(CommandOutcome.Kind.ANSWERED, work.refused(), from.lastInsertRowid(), 0);
         if (outcome.ran()) {
             database.executor().feed().endEntry();
         }
-        if (key != null && !outcome.is(StatementRunner.TOO_HEAVY) && !outcome.is(Replay.CONFLICT)) {
+        if (key != null && outcome.isFinal()) {
             boolean atomic = !(command instanceof Command.Write write) || write.mode() == Command.Mode.ATOMIC;
             database.keys().remember(key, outcome.results(), atomic, clockMillis);
         }

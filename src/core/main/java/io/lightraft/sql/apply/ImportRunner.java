@@ -76,7 +76,7 @@ final class ImportRunner {
                 stepNumber++;
             }
             StatementResult.Changed last = executor.counted();
-            return new CommandOutcome(List.of(last), last.lastInsertRowid(), last.rowsAffected(), true);
+            return CommandOutcome.ran(List.of(last), last);
         } finally {
             file.delete(); // where an open file can't be deleted, the next import overwrites it
         }

@@ -39,9 +39,8 @@ public final class Replay {
             AppliedState from,
             Map<Integer, StatementResult.Failed> failing)
             throws SQLException, CommandExecutor.TransactionLost {
-        CommandOutcome conflict = CommandOutcome.of(List.of(CONFLICT), from);
         if (transaction.base() != from.lastSqlIndex()) {
-            return conflict;
+            return CommandOutcome.conflict(from);
         }
         executor.start(transaction.session(), from.lastInsertRowid());
         // With a client's own idempotency key, all results are kept in case the request is repeated.
@@ -67,12 +66,12 @@ public final class Replay {
             if (executor.failsAlone(lost) && failing.putIfAbsent(number, lost.failure) == null) {
                 throw lost;
             }
-            return conflict; // this would have ended the transaction when it was recorded
+            return CommandOutcome.conflict(from); // this would have ended the transaction when it was recorded
+        }
+        if (digest != transaction.digest()) {
+            return CommandOutcome.conflict(from);
         }
         StatementResult.Changed last = executor.counted();
-        return digest == transaction.digest()
-                ? new CommandOutcome(
-                        keepsAll ? results : List.of(last), last.lastInsertRowid(), last.rowsAffected(), true)
-                : conflict;
+        return CommandOutcome.ran(keepsAll ? results : List.of(last), last);
     }
 }
