@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
 import org.slf4j.Logger;
@@ -214,7 +215,13 @@ public final class SqliteConnections {
 
     /** Returns a template on the connection. Give it users' SQL only as prepared statements: the driver interprets others. */
     public static JdbcTemplate jdbc(Connection connection) {
-        return new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+        // The template never closes this source's connection, so it needs no proxy against that.
+        return new JdbcTemplate(new SingleConnectionDataSource(connection, false)) {
+            @Override
+            protected void applyStatementSettings(Statement statement) {
+                // There are none, and looking for a Spring transaction's timeout is a large part of a short statement.
+            }
+        };
     }
 
     /** Runs a query that returns a single number, and returns that number. */
