@@ -155,22 +155,16 @@ class ArchitectureTests {
                 .definedBy(ROOT + "sql.feed..")
                 .layer("apply")
                 .definedBy(ROOT + "sql.apply")
-                .layer("rowid")
-                .definedBy(ROOT + "sql.rowid")
                 .layer("transaction")
                 .definedBy(ROOT + "sql.transaction..")
                 .layer("watchdog")
                 .definedBy(ROOT + "sql.watchdog")
-                .layer("activity")
-                .definedBy(ROOT + "sql.activity")
                 .layer("sessions")
                 .definedBy(ROOT + "sql", ROOT + "sql.api")
                 .whereLayer("command")
                 .mayNotAccessAnyLayer()
                 .whereLayer("text")
                 .mayOnlyAccessLayers("command")
-                .whereLayer("activity")
-                .mayOnlyAccessLayers("text")
                 .whereLayer("function")
                 .mayOnlyAccessLayers("command")
                 .whereLayer("connection")
@@ -190,21 +184,9 @@ class ArchitectureTests {
                         "command", "text", "function", "connection", "schema", "analysis", "guard", "table", "feed")
                 .whereLayer("watchdog")
                 .mayOnlyAccessLayers("command", "connection", "guard", "apply")
-                .whereLayer("rowid")
-                .mayOnlyAccessLayers("command", "text", "connection", "schema", "analysis", "guard", "apply")
                 .whereLayer("transaction")
                 .mayOnlyAccessLayers(
-                        "command",
-                        "text",
-                        "connection",
-                        "schema",
-                        "analysis",
-                        "guard",
-                        "table",
-                        "apply",
-                        "rowid",
-                        "watchdog",
-                        "activity")
+                        "command", "text", "connection", "schema", "analysis", "guard", "table", "apply", "watchdog")
                 .check(CLASSES);
     }
 

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.jdbc.Driver;
 import io.lightraft.server.OpenApiDocument;
-import io.lightraft.sql.activity.ConflictCounts;
-import io.lightraft.sql.activity.TransactionReport;
-import io.lightraft.sql.activity.TransactionReport.Mode;
-import io.lightraft.sql.activity.TransactionReport.State;
-import io.lightraft.sql.activity.TransactionReport.StatementConflicts;
-import io.lightraft.sql.activity.TransactionReport.Transaction;
+import io.lightraft.sql.transaction.ConflictCounts;
+import io.lightraft.sql.transaction.TransactionReport;
+import io.lightraft.sql.transaction.TransactionReport.Mode;
+import io.lightraft.sql.transaction.TransactionReport.State;
+import io.lightraft.sql.transaction.TransactionReport.StatementConflicts;
+import io.lightraft.sql.transaction.TransactionReport.Transaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

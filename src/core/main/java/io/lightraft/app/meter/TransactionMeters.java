@@ -1,6 +1,6 @@
 package io.lightraft.app.meter;
 
-import io.lightraft.sql.activity.ConflictCounts;
+import io.lightraft.sql.transaction.ConflictCounts;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.lightraft.sql.transaction.TransactionStats;
 import io.micrometer.core.instrument.Counter;

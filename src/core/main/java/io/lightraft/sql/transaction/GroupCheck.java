@@ -3,7 +3,7 @@ package io.lightraft.sql.transaction;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.rowid.RowidReservations;
+import io.lightraft.sql.transaction.rowid.RowidReservations;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,8 +2,7 @@ package io.lightraft.sql.transaction;
 
 import io.lightraft.common.DurationStats;
 import io.lightraft.node.api.WriteLock;
-import io.lightraft.sql.activity.ConflictCounts;
-import io.lightraft.sql.activity.TransactionReport.Groups;
+import io.lightraft.sql.transaction.TransactionReport.Groups;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

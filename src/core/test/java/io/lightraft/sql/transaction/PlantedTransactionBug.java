@@ -109,12 +109,12 @@ enum PlantedTransactionBug {
             "true",
             "transaction.GroupCommitTests#aCommitThatTimesOutInTheQueueIsRolledBack"),
     A_LOST_RESERVATION_GOES_UNNOTICED(
-            "rowid/RowidReservations.java",
+            "transaction/rowid/RowidReservations.java",
             "owner.lostIn = table;",
             "",
             "transaction.ResumeTests#autoincrementNeverHandsOutAKeyTwice"),
     A_BEFORE_TRIGGER_SEES_THE_RESERVED_ROWID(
-            "rowid/RowidTable.java",
+            "transaction/rowid/RowidTable.java",
             "RowidTable::runsBeforeInsert",
             "trigger -> false",
             "transaction.LoneTransactionTests#everyFormOfInsertAnswersAsInSqlite"),

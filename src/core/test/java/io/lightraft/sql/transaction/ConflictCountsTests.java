@@ -1,9 +1,9 @@
-package io.lightraft.sql.activity;
+package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.lightraft.sql.activity.TransactionReport.StatementConflicts;
+import io.lightraft.sql.transaction.TransactionReport.StatementConflicts;
 import org.junit.jupiter.api.Test;
 
 class ConflictCountsTests {

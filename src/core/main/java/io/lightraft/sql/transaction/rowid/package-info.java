@@ -1,10 +1,10 @@
 /**
  * Generated keys in concurrent transactions. Two of them that insert into one table would both get {@code max(rowid) +
  * 1}, and one would have to be retried. So the leader reserves rowids, like a sequence ({@link
- * io.lightraft.sql.rowid.RowidReservations}), and writes the reserved rowid into the INSERT that it records.
- * Start reading at {@link io.lightraft.sql.rowid.TransactionRowids}.
+ * io.lightraft.sql.transaction.rowid.RowidReservations}), and writes the reserved rowid into the INSERT that it records.
+ * Start reading at {@link io.lightraft.sql.transaction.rowid.TransactionRowids}.
  */
 @NullMarked
-package io.lightraft.sql.rowid;
+package io.lightraft.sql.transaction.rowid;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.lightraft.sql.rowid;
+package io.lightraft.sql.transaction.rowid;
 
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.lightraft.sql.rowid;
+package io.lightraft.sql.transaction.rowid;
 
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;

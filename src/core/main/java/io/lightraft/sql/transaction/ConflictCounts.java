@@ -1,8 +1,8 @@
-package io.lightraft.sql.activity;
+package io.lightraft.sql.transaction;
 
-import io.lightraft.sql.activity.TransactionReport.Conflicts;
-import io.lightraft.sql.activity.TransactionReport.StatementConflicts;
 import io.lightraft.sql.text.StatementShape;
+import io.lightraft.sql.transaction.TransactionReport.Conflicts;
+import io.lightraft.sql.transaction.TransactionReport.StatementConflicts;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.lightraft.sql.activity;
+package io.lightraft.sql.transaction;
 
 import io.lightraft.common.DurationStats;
 import java.util.List;
