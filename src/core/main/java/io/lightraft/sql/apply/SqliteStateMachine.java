@@ -116,6 +116,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         return database.state().index();
     }
 
+    /** Returns the index of the last applied entry that ran statements. Thread-safe. */
+    public long lastSqlIndex() {
+        return database.state().lastSqlIndex();
+    }
+
     /** Returns the last_insert_rowid() that the last applied entry left. Thread-safe. */
     public long lastInsertRowid() {
         return database.state().lastInsertRowid();

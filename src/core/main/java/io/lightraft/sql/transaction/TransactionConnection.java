@@ -51,6 +51,7 @@ final class TransactionConnection {
     /** The generation of the {@link WriteGate} in which it was opened. */
     final int generation;
 
+    private final SqliteStateMachine machine;
     private final WriteConnection writer;
     private final CommandExecutor executor;
     private final ClusterLimits limits;
@@ -72,6 +73,7 @@ final class TransactionConnection {
     private volatile boolean broken;
 
     TransactionConnection(SqliteStateMachine machine, Watchdog watchdog) throws SQLException {
+        this.machine = machine;
         gate = machine.writeGate();
         generation = gate.generation();
         limits = machine.limits();
@@ -164,8 +166,9 @@ final class TransactionConnection {
         }
     }
 
-    long lastSqlIndex() throws SQLException {
-        return writer.number("SELECT last_sql_index FROM main._lightraft_state");
+    /** Returns the {@code last_sql_index} of the committed state. It can't change, as the caller has entered the gate. */
+    long lastSqlIndex() {
+        return machine.lastSqlIndex();
     }
 
     /** The results of an earlier write with that key, null if there was none. */
