@@ -92,6 +92,7 @@ final class BatchApplier {
             DecodedEntry work = entries.work(entry);
             if (work.command() != null) {
                 beforeEachCommand.accept(entry, work.command());
+                database.chooseFirstRules(work.command());
             }
             boolean alone = needsOwnTransaction(work);
             if (alone || !together.isEmpty() && !settings(together.get(0)).equals(settings(work))) {

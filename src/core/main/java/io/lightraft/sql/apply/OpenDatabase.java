@@ -2,6 +2,8 @@ package io.lightraft.sql.apply;
 
 import io.lightraft.common.Disks;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
@@ -146,6 +148,20 @@ final class OpenDatabase {
         state = newState;
         if (InternalTables.isIncomplete(lineage)) {
             lineage = InternalTables.lineage(writer.jdbc());
+        }
+    }
+
+    /**
+     * Call it before each command, outside a transaction. A write that waited for a new cluster's first leader precedes
+     * the command that names the rules. It must mean the same on a node of any release that replays the log.
+     */
+    void chooseFirstRules(Command command) throws SQLException {
+        boolean comesFirst = InternalTables.isIncomplete(lineage) && !(command instanceof Command.RaiseRules);
+        if (comesFirst && rulesVersion > Rules.UNTIL_NAMED.version()) {
+            writer.begin();
+            InternalTables.downgradeForNewCluster(writer, Rules.UNTIL_NAMED.version());
+            writer.commit();
+            reopen();
         }
     }
 

@@ -15,6 +15,9 @@ public record Rules(int version) {
      */
     public static final Rules NEWEST = new Rules(6);
 
+    /** The rules of a new cluster's commands that come before the first {@link Command.RaiseRules}. */
+    public static final Rules UNTIL_NAMED = new Rules(5);
+
     private boolean areAtLeast(int wanted) {
         return version >= wanted;
     }

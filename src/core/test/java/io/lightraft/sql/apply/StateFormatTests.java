@@ -301,6 +301,21 @@ class StateFormatTests {
         }
     }
 
+    /** The nodes of the release with version 5 applied it so, and a newer node may join them and replay their log. */
+    @Test
+    void aWriteThatPrecedesTheFirstCommandForTheRulesIsAppliedUnderVersion5() {
+        try (SqliteStateMachine machine = open()) {
+            machine.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+            Log log = new Log(1);
+
+            machine.apply(List.of(log.entry("CREATE TABLE t(a)"), log.entry(new Command.RaiseRules(5))));
+            assertThat(machine.rules().inForce().getAsInt()).isEqualTo(5);
+
+            machine.apply(List.of(log.entry(new Command.RaiseRules(6)), log.entry("INSERT INTO t VALUES(1)")));
+            assertThat(machine.rules().inForce().getAsInt()).isEqualTo(6);
+        }
+    }
+
     @Test
     void aNewerNumberIsRefusedInOneLine() throws Exception {
         byte[] command = golden.bytes("write");
