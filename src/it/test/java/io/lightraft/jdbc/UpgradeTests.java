@@ -40,7 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UpgradeTests {
 
     private static final String PASSWORD = "secret-of-admin";
-    private static final String ADMIN = "?user=admin&password=" + PASSWORD;
+    private static final String LOGIN = "?user=admin&password=" + PASSWORD;
+    private static final String ADMIN = LOGIN + "&connectTimeout=60s";
     private static final String AUTHORIZATION =
             "Basic " + Base64.getEncoder().encodeToString(("admin:" + PASSWORD).getBytes(ISO_8859_1));
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -50,7 +51,10 @@ class UpgradeTests {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         Path password = Files.writeString(directory.resolve("admin.password"), PASSWORD);
-        node = new OneNode(directory, "adminPasswordFile = \"" + password + "\"", "[limits]\nrequestBytes = 100000");
+        node = new OneNode(
+                directory,
+                "adminPasswordFile = \"" + password + "\"",
+                "[limits]\nrequestBytes = 100000\nworkMs = 90000");
         try (Connection connection = node.connect(ADMIN)) {
             connection.createStatement().execute("CREATE TABLE t(x)");
         }
@@ -100,7 +104,7 @@ class UpgradeTests {
     void transactionsWorkThroughAProxyThatAllowsNoUpgrade(LossyProxy.Upgrade upgrade) throws Exception {
         try (LossyProxy proxy = new LossyProxy(node.url)) {
             proxy.upgrade = upgrade;
-            try (Connection connection = DriverManager.getConnection(proxy.url() + ADMIN + "&connectTimeout=3s")) {
+            try (Connection connection = DriverManager.getConnection(proxy.url() + LOGIN + "&connectTimeout=3s")) {
                 connection.setAutoCommit(false);
                 connection.createStatement().execute("INSERT INTO t VALUES('" + upgrade + "')");
                 connection.commit();
@@ -165,19 +169,18 @@ class UpgradeTests {
                             "WITH RECURSIVE endless(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM endless) SELECT max(i) FROM endless"));
             new Thread(endless).start();
             try {
-                await().atMost(PATIENCE).until(UpgradeTests::runsEndlessQuery);
+                await().atMost(PATIENCE).until(() -> hasTransaction("endless"));
             } finally {
                 statement.cancel();
             }
 
             assertThatThrownBy(endless::get).hasMessageContaining("cancelled");
-            await().atMost(Duration.ofSeconds(20)).until(() -> !runsEndlessQuery());
+            await().atMost(Duration.ofSeconds(20)).until(() -> !hasTransaction("endless"));
         }
     }
 
-    private static boolean runsEndlessQuery() throws Exception {
-        String report = admin("GET", "admin/transactions", "");
-        return report.contains("endless");
+    private static boolean hasTransaction(String wordOfFirstStatement) throws Exception {
+        return admin("GET", "admin/transactions", "").contains(wordOfFirstStatement);
     }
 
     @ParameterizedTest
@@ -193,15 +196,7 @@ class UpgradeTests {
                 "Q\0\377\377\377\377\377\377\377\377\377\377\377" // an endless number
             })
     void aMalformedFrameIsRefusedAndItsConnectionClosed(String frame) throws Exception {
-        int port = URI.create(node.url.replace("jdbc:", "")).getPort();
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout((int) PATIENCE.toMillis());
-            String request = "GET /v3/frames HTTP/1.1\r\nHost: localhost\r\nAuthorization: " + AUTHORIZATION
-                    + "\r\nConnection: Upgrade\r\nUpgrade: lightraft/1\r\n\r\n";
-            socket.getOutputStream().write(request.getBytes(ISO_8859_1));
-            assertThat(head(socket.getInputStream())).startsWith("HTTP/1.1 101");
-            send(socket, "O\10none\0");
-            assertThat(socket.getInputStream().readNBytes(2)).containsExactly('Y', 1);
+        try (Socket socket = openSession()) {
 
             send(socket, frame);
 
@@ -209,6 +204,41 @@ class UpgradeTests {
                     .startsWith("E")
                     .contains("invalid frame", "REQUEST_INVALID");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Q", "Q\0\0", "Q\0\0\0\11half"})
+    void aSessionAndItsTransactionEndWhenTheClientHangsUp(String unfinishedFrame) throws Exception {
+        try (Socket socket = openSession()) {
+            send(socket, "Q\0\0\0\4" + step("BEGIN IMMEDIATE") + step("INSERT INTO t SELECT 1 AS abandoned"));
+            await().atMost(PATIENCE).until(() -> hasTransaction("abandoned"));
+
+            socket.getOutputStream().write(unfinishedFrame.getBytes(ISO_8859_1));
+            socket.shutdownOutput();
+
+            // The node closes its side when the session has ended.
+            assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
+                    .endsWith("Z\1\0\0");
+            await().atMost(Duration.ofSeconds(10)).until(() -> !hasTransaction("abandoned"));
+        }
+    }
+
+    /** Encodes a short statement that always runs and has no values. */
+    private static String step(String sql) {
+        return "\0" + (char) (2 * sql.length()) + sql + "\0";
+    }
+
+    private static Socket openSession() throws IOException {
+        int port = URI.create(node.url.replace("jdbc:", "")).getPort();
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout((int) PATIENCE.toMillis());
+        String request = "GET /v3/frames HTTP/1.1\r\nHost: localhost\r\nAuthorization: " + AUTHORIZATION
+                + "\r\nConnection: Upgrade\r\nUpgrade: lightraft/1\r\n\r\n";
+        socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+        assertThat(head(socket.getInputStream())).startsWith("HTTP/1.1 101");
+        send(socket, "O\10none\0");
+        assertThat(socket.getInputStream().readNBytes(2)).containsExactly('Y', 1);
+        return socket;
     }
 
     private static String head(InputStream in) throws IOException {

@@ -13,6 +13,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLInvalidAuthorizationSpecException;
 import java.util.Properties;
 import java.util.function.UnaryOperator;
@@ -59,6 +61,12 @@ class WrongConnectionTests {
     void aLoginOverAnEncryptedConnectionGetsIn() throws Exception {
         try (Connection connection = node.connect("?user=admin&password=secret-of-admin&ca=" + files.ca())) {
             assertThat(connection.isValid(5)).isTrue();
+            PreparedStatement echo = connection.prepareStatement("SELECT ?");
+            String manyRecords = "x".repeat(100_000);
+            echo.setString(1, manyRecords);
+            ResultSet row = echo.executeQuery();
+            assertThat(row.next()).isTrue();
+            assertThat(row.getString(1)).isEqualTo(manyRecords);
         }
     }
 

@@ -199,8 +199,8 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
     /** Whether the client has hung up. May be called by another thread, while the handler doesn't read. */
     public boolean isClientGone() {
         try {
-            socket().isReadyForRead();
-            return false;
+            // A client sends nothing while it waits for its answer, so only the end of its input can be ready.
+            return socket().isReadyForRead();
         } catch (IOException e) {
             return true;
         }

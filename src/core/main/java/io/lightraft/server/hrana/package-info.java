@@ -17,7 +17,9 @@
  * <li><b>Foreign keys are enforced</b> on a new stream, whatever the cluster's default is, as clients expect that from
  *     libSQL's server. Their migrations end with {@code PRAGMA foreign_keys=on}. Until the client turns them on itself,
  *     DROP TABLE leaves the rows of other tables alone.
- * <li><b>A long result is sent while it is being read.</b> If it fails halfway, the connection is cut: except on a
+ * <li><b>Lightraft's driver switches to binary frames</b> where it can: {@link
+ *       io.lightraft.server.hrana.FrameSession} runs the same streams, each tied to its connection instead of a baton.
+ *   <li><b>A long result is sent while it is being read.</b> If it fails halfway, the connection is cut: except on a
  *     cursor, the protocol has no other way to report that.
  * </ul>
  */
