@@ -21,9 +21,14 @@ public final class MemoryBudget {
     /** How long to wait for a stopped statement to free its memory, before another one is blamed. */
     private static final long MAX_RELEASE_MILLIS = 1_000;
 
+    /** How many checks to skip after Java's heap has shrunk. */
+    private static final int CHECKS_AFTER_SHRINKING = 10;
+
     private final Supplier<ClusterLimits> limits;
     private final LongSupplier nativeBytes;
     private @Nullable StatementWatch stopped;
+    private long heapBytes;
+    private int checksToSkip;
 
     MemoryBudget(Supplier<ClusterLimits> limits, LongSupplier nativeBytes) {
         this.limits = limits;
@@ -42,6 +47,9 @@ public final class MemoryBudget {
             return;
         }
         long now = nativeBytes.getAsLong();
+        if (isHeapShrinking()) {
+            return;
+        }
         long budget = bytes(limits.get());
         StatementWatch newest = null;
         long leastGrowth = Long.MAX_VALUE;
@@ -57,6 +65,14 @@ public final class MemoryBudget {
             newest.stopForMemory();
             stopped = newest;
         }
+    }
+
+    /** A collector may unmap the heap's pages a little later. Until then they would count as native memory. */
+    private boolean isHeapShrinking() {
+        long before = heapBytes;
+        heapBytes = Runtime.getRuntime().totalMemory();
+        checksToSkip = heapBytes < before ? CHECKS_AFTER_SHRINKING : Math.max(0, checksToSkip - 1);
+        return checksToSkip > 0;
     }
 
     /** Whether the statement that was stopped last is still ending. Afterwards its memory goes back to the system. */
