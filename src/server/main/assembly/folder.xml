@@ -23,6 +23,9 @@
     <file>
       <source>${root}/lightraft.toml</source>
     </file>
+    <file>
+      <source>${project.build.outputDirectory}/META-INF/THIRD-PARTY.txt</source>
+    </file>
   </files>
   <dependencySets>
     <dependencySet>
