@@ -25,8 +25,8 @@
     <module>src/testing</module>
     <module>src/raft</module>
     <module>src/core</module>
-    <module>src/server</module>
     <module>src/jdbc</module>
+    <module>src/server</module>
     <module>src/starter</module>
     <module>src/it</module>
     <module>src/lint</module>

@@ -31,6 +31,12 @@
       <artifactId>lightraft-core</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The commands call a node through the driver's client. -->
+    <dependency>
+      <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-jdbc</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- The admin API. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

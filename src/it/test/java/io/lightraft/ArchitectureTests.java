@@ -321,10 +321,10 @@ class ArchitectureTests {
     }
 
     @Test
-    void onlyAnApplicationsNodeKnowsTheDriver() {
+    void onlyTheStarterAndTheCommandsKnowTheDriver() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "embedded..")
+                .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "embedded..", ROOT + "cli..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + "jdbc..")

@@ -45,6 +45,7 @@ import org.springframework.util.unit.DataSize;
 @EnableAutoConfiguration(
         excludeName = {
             "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+            "io.lightraft.jdbc.spring.ChangeListenersAutoConfiguration",
             "io.lightraft.embedded.LightraftAutoConfiguration"
         })
 @Import({

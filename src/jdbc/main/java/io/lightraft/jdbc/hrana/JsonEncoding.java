@@ -19,6 +19,7 @@ final class JsonEncoding implements Encoding {
 
     private static final int UNAUTHORIZED = 401;
     private static final int SERVER_ERROR = 500;
+    private static final int SERVICE_UNAVAILABLE = 503;
 
     /** After a baton, this makes the node end the stream's transaction first. */
     private static final String AFTER_COMMIT = ".committed";
@@ -179,6 +180,13 @@ final class JsonEncoding implements Encoding {
             Object body = JsonReader.parse(text.getBytes(StandardCharsets.UTF_8));
             if (body instanceof Map<?, ?> fields && fields.get("code") instanceof String) {
                 return new RefusedException(ServerError.of(fields));
+            }
+            if (status == SERVICE_UNAVAILABLE
+                    && body instanceof Map<?, ?> problem
+                    && problem.get("detail") instanceof String detail) {
+                // A node that is stopping answers so. A proxy might too, so the refusal is only the presumed cause.
+                return new NodeException(
+                        Reason.BROKEN, detail, new RefusedException(new ServerError(detail, "HTTP_503", null)));
             }
         } catch (IOException e) {
             // The body is plain text, not JSON.

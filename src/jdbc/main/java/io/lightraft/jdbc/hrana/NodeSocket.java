@@ -120,10 +120,15 @@ final class NodeSocket implements Closeable {
      * Whether the socket can take another request. Once a request is written, it is too late to find the socket dead.
      */
     boolean isUsable() {
+        return isUsable(SURELY_OPEN_NANOS);
+    }
+
+    /** Like {@link #isUsable()}. A socket that was idle for longer than given is checked, which takes a millisecond. */
+    boolean isUsable(long surelyOpenNanos) {
         long idleNanos = System.nanoTime() - usedNanos;
         if (raw.isClosed() || !answered) {
             return false;
-        } else if (idleNanos < SURELY_OPEN_NANOS) {
+        } else if (idleNanos < surelyOpenNanos) {
             return true;
         }
         try {

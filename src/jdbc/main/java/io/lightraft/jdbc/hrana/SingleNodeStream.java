@@ -2,10 +2,13 @@ package io.lightraft.jdbc.hrana;
 
 import io.lightraft.jdbc.hrana.NodeException.Reason;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,9 @@ public final class SingleNodeStream extends NetworkStream {
 
     /** The answer to a GET. */
     public record Page(int status, byte[] body) {}
+
+    /** Short, because a write without a key has an unknown outcome if it is sent on a socket that the node has closed. */
+    private static final long SURELY_OPEN_NANOS = Duration.ofMillis(10).toNanos();
 
     private @Nullable NodeSocket socket;
     private String readParameters = "";
@@ -28,6 +34,11 @@ public final class SingleNodeStream extends NetworkStream {
     /** Continues the session of a baton, which may be a portable one. Null begins a new session. */
     public void continueWith(@Nullable String baton) {
         state.restart(baton);
+    }
+
+    /** Returns what continues the session, or null if it has ended. A reply brings it before its first step. */
+    public @Nullable String baton() {
+        return state.baton;
     }
 
     /** Sets how fresh later reads outside transactions must be. */
@@ -48,18 +59,31 @@ public final class SingleNodeStream extends NetworkStream {
 
     private NodeSocket socket(Call call) throws IOException {
         NodeSocket now = socket;
-        if (now == null || !now.wasUsedRecently() || !now.isUsable()) {
+        if (now == null || !now.wasUsedRecently() || !now.isUsable(SURELY_OPEN_NANOS)) {
             hangUp();
-            ClusterAddress.Host host = cluster.hosts().get(0);
-            try {
-                now = NodeSocket.connect(new InetSocketAddress(host.name(), host.port()), cluster, call.deadline());
-            } catch (IOException e) {
-                throw new NodeException(Reason.NOT_SENT, "cannot reach " + host + ": " + Advice.on(e), e);
-            }
+            now = connectToAnyAddress(call);
             socket = now;
         }
         call.runsOn(now);
         return now;
+    }
+
+    /** A name such as localhost may have several addresses, and the node may listen on only one. */
+    private NodeSocket connectToAnyAddress(Call call) throws NodeException {
+        ClusterAddress.Host host = cluster.hosts().get(0);
+        IOException failure = new UnknownHostException(host.name());
+        try {
+            for (InetAddress address : InetAddress.getAllByName(host.name())) {
+                try {
+                    return NodeSocket.connect(new InetSocketAddress(address, host.port()), cluster, call.deadline());
+                } catch (IOException e) {
+                    failure = failure instanceof SSLException ? failure : e;
+                }
+            }
+        } catch (UnknownHostException e) {
+            failure = e;
+        }
+        throw new NodeException(Reason.NOT_SENT, "cannot reach " + host + ": " + Advice.on(failure), failure);
     }
 
     /** Sends a GET, whatever its path, and reads the whole answer. The session continues even if this fails. */

@@ -1,18 +1,13 @@
 package io.lightraft.cli.changes;
 
-import io.lightraft.cli.remote.MemberAddresses;
-import io.lightraft.cli.remote.RemoteCommand;
-import io.lightraft.cli.remote.RemoteCommand.Node;
+import io.lightraft.cli.remote.NodeClient;
+import io.lightraft.cli.remote.NodeFinder;
+import io.lightraft.cli.remote.Transfers;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.BooleanSupplier;
 import okhttp3.Call;
-import okhttp3.HttpUrl;
-import okhttp3.OkHttpClient;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +15,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The node that the command reads from, and the members that it has named, to continue at when it is lost. */
+/** Requests to the node that the command reads from. It tells errors that may pass from those that end the command. */
 final class FeedNodes {
 
     /** How often a stream without changes shows that its node is alive. */
@@ -29,51 +24,37 @@ final class FeedNodes {
     /** Less than a consumer keeps its name, so that a frozen node doesn't cost it that. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-    private final Node first;
-    private final OkHttpClient client;
-    private List<HttpUrl> members;
-    private volatile HttpUrl current;
+    private final NodeFinder finder;
 
-    FeedNodes(Node first) {
-        this.first = first;
-        client = first.client()
-                .newBuilder()
-                .connectTimeout(TIMEOUT)
-                .readTimeout(TIMEOUT)
-                .build();
-        current = withoutLogin(first.url());
-        members = List.of(current);
-    }
-
-    private static HttpUrl withoutLogin(HttpUrl url) {
-        return new HttpUrl.Builder()
-                .scheme(url.scheme())
-                .host(url.host())
-                .port(url.port())
-                .build();
+    FeedNodes(NodeFinder finder) {
+        this.finder = finder;
     }
 
     /** Prepares a POST with this body, or a GET if it is null. */
-    Call call(String path, @Nullable RequestBody body) {
-        return new Node(current, first.login(), client).call(path, body);
+    Call call(String path, @Nullable RequestBody body) throws IOException {
+        return finder.current()
+                .transfers()
+                .with(client -> client.connectTimeout(TIMEOUT).readTimeout(TIMEOUT))
+                .call(path, body);
     }
 
     /** Runs a call, and returns its response if that is a success. */
     static Response execute(Call call) throws IOException {
         Response response = call.execute();
         try {
-            RemoteCommand.body(response);
+            Transfers.body(response);
             return response;
-        } catch (IOException | JacksonException e) {
-            response.close();
-            throw Refusal.ifPermanent(
-                    response.code(),
-                    response.code() == 404
-                            ? "the node has no change feed. Upgrade it"
-                            : Objects.toString(e.getMessage(), "").isEmpty()
-                                    ? "HTTP " + response.code()
-                                    : String.valueOf(e.getMessage()));
+        } catch (NodeClient.ErrorResponse e) {
+            throw explain(e);
         }
+    }
+
+    private static IOException explain(NodeClient.ErrorResponse error) {
+        if (error.status() == 404) {
+            return new Refusal("the node has no change feed. Upgrade it");
+        }
+        String message = Objects.toString(error.getMessage(), "");
+        return Refusal.ifPermanent(error.status(), message.isEmpty() ? "HTTP " + error.status() : message);
     }
 
     JsonNode json(String path, @Nullable RequestBody body) throws IOException {
@@ -92,31 +73,20 @@ final class FeedNodes {
 
     /** Asks the current node for the cluster's members. */
     void discover() throws IOException {
-        List<HttpUrl> found = new ArrayList<>();
-        for (JsonNode member : json("/nodes?ver=2&nonvoters", null).path("nodes")) {
-            HttpUrl url = HttpUrl.parse(member.path("api_addr").asString(""));
-            if (url != null) {
-                // An address that means "this machine" is that of the node's machine.
-                boolean local = url.host().matches("localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0|::1?");
-                found.add(url.newBuilder()
-                        .scheme(current.scheme()) // a proxy may do the encryption, and the login must not go without
-                        .host(local ? current.host() : url.host())
-                        .port(url.port())
-                        .build());
-            }
+        try {
+            finder.learnMembers(TIMEOUT);
+        } catch (NodeClient.ErrorResponse e) {
+            throw explain(e);
         }
-        Set<HttpUrl> usable = new LinkedHashSet<>(List.of(withoutLogin(first.url()), current));
-        usable.addAll(MemberAddresses.usable(found, first.url()));
-        members = List.copyOf(usable);
     }
 
-    /** Moves on to the next member. */
-    void failOver() {
-        current = members.get((members.indexOf(current) + 1) % members.size());
+    /** Moves on to another member, if one answers. */
+    void failOver(BooleanSupplier stopped) {
+        finder.failOver(stopped);
     }
 
     @Override
     public String toString() {
-        return current.host() + ":" + current.port();
+        return finder.current().address().toString();
     }
 }

@@ -105,7 +105,7 @@ final class Follower {
                 errors.println(
                         nodes + ": " + (e.getMessage() == null ? "connection lost" : e.getMessage()) + "; retrying");
                 connected = false;
-                nodes.failOver();
+                nodes.failOver(this::isStopped);
             }
         }
     }

@@ -17,13 +17,15 @@ import picocli.CommandLine.Command;
 public final class BackupCommand extends FileCommand {
 
     @Override
-    void run(Node node, Path file) throws IOException {
+    void run(Transfers node, Path file) throws IOException {
         boolean packed = file.toString().endsWith(".gz");
         boolean text = file.toString().replaceFirst("\\.gz$", "").endsWith(".sql");
         try (Response response =
                 node.send("/db/backup?fmt=" + (text ? "sql" : "binary") + (packed ? "&compress" : ""), null)) {
             BackupFile.write(
-                    new TransferProgress(body(response), response.body().contentLength(), errors), file);
+                    new TransferProgress(
+                            Transfers.body(response), response.body().contentLength(), errors),
+                    file);
         }
     }
 }

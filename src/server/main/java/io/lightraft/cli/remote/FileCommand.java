@@ -16,7 +16,7 @@ abstract class FileCommand extends RemoteCommand {
             description = "URL is a node, such as https://ann@10.77.0.1:4001. Default: a node from lightraft.toml.")
     private List<String> words = new ArrayList<>();
 
-    abstract void run(Node node, Path file) throws IOException;
+    abstract void run(Transfers node, Path file) throws IOException;
 
     @Override
     protected final int run() throws IOException {
@@ -24,7 +24,7 @@ abstract class FileCommand extends RemoteCommand {
             throw usageError("Expected one file name, optionally after a URL.");
         }
         Path file = path(words.get(words.size() - 1));
-        run(connect(words.size() == 2 ? words.get(0) : null), file);
+        run(connect(words.size() == 2 ? words.get(0) : null).current().transfers(), file);
         return ExitCode.DONE;
     }
 }

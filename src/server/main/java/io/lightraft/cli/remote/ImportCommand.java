@@ -5,13 +5,14 @@ import io.lightraft.common.HttpClients;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import okhttp3.HttpUrl;
 import okhttp3.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -112,7 +113,7 @@ public final class ImportCommand extends FileCommand {
     }
 
     @Override
-    void run(Node node, Path file) throws IOException {
+    void run(Transfers node, Path file) throws IOException {
         JsonNode result = send(node, file, parameters(), errors);
         for (JsonNode table : result.path("tables")) {
             long rows = table.path("rows").asLong();
@@ -143,10 +144,10 @@ public final class ImportCommand extends FileCommand {
      * @return the node's answer, with {@code tables} and {@code notes}
      * @throws IOException with a message for the user
      */
-    public static JsonNode send(Node node, Path file, Map<String, String> options, PrintStream progress)
+    public static JsonNode send(Transfers node, Path file, Map<String, String> options, PrintStream progress)
             throws IOException {
-        HttpUrl.Builder url = node.url().newBuilder().encodedPath("/db/import").query("progress");
-        options.forEach(url::addQueryParameter);
+        StringBuilder url = new StringBuilder("/db/import?progress");
+        options.forEach((name, value) -> url.append(parameter(name, value)));
         if (file.toString().equals(STANDARD_INPUT)) {
             return upload(node, url, System.in, -1, progress);
         } else if (Files.isDirectory(file)) {
@@ -154,20 +155,23 @@ public final class ImportCommand extends FileCommand {
         } else if (!Files.isRegularFile(file)) {
             return upload(node, url, Files.newInputStream(file), -1, progress); // a pipe's name says nothing
         }
-        url.addQueryParameter("name", String.valueOf(file.getFileName()));
+        url.append(parameter("name", String.valueOf(file.getFileName())));
         try (DatabaseSnapshot snapshot = DatabaseSnapshot.isDatabase(file) ? DatabaseSnapshot.take(file) : null) {
             Path content = snapshot == null ? file : snapshot.file();
             return upload(node, url, Files.newInputStream(content), Files.size(content), progress);
         }
     }
 
-    private static JsonNode upload(Node node, HttpUrl.Builder url, InputStream in, long bytes, PrintStream progress)
+    private static String parameter(String name, String value) {
+        return "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
+
+    private static JsonNode upload(Transfers node, CharSequence url, InputStream in, long bytes, PrintStream progress)
             throws IOException {
         TransferProgress content = new TransferProgress(in, bytes, progress);
         JsonNode answer;
         try (content;
-                Response response =
-                        node.send("/db/import?" + url.build().encodedQuery(), HttpClients.body(content, bytes))) {
+                Response response = node.send(url.toString(), HttpClients.body(content, bytes))) {
             answer = response.code() == 200 ? lastLine(response, progress) : refusal(response);
         } catch (IOException e) {
             if (!content.isComplete()) {
@@ -188,7 +192,7 @@ public final class ImportCommand extends FileCommand {
         String message = "the node runs an older release that does not support imports. Upgrade all nodes, then retry.";
         try {
             if (response.code() != 404) {
-                body(response);
+                Transfers.body(response);
             }
         } catch (IOException e) {
             message = e.getMessage();

@@ -28,7 +28,7 @@ public final class LoadCommand extends FileCommand {
     private boolean replace;
 
     @Override
-    void run(Node node, Path file) throws IOException {
+    void run(Transfers node, Path file) throws IOException {
         if (replace && Files.exists(file)) {
             ReplaceWarning.print(node, errors);
         }
@@ -41,9 +41,10 @@ public final class LoadCommand extends FileCommand {
         }
     }
 
-    private void load(Node node, Path file) throws IOException {
+    private void load(Transfers node, Path file) throws IOException {
         try (Response response = upload(node, file)) {
-            JsonNode results = JsonMapper.shared().readTree(body(response)).path("results");
+            JsonNode results =
+                    JsonMapper.shared().readTree(Transfers.body(response)).path("results");
             JsonNode error = results.at("/0/error");
             if (!error.isMissingNode()) {
                 throw new IOException(error.asString());
@@ -55,7 +56,7 @@ public final class LoadCommand extends FileCommand {
     }
 
     /** Sends the file. If the connection breaks after the upload, reports that the outcome is unknown. */
-    private Response upload(Node node, Path file) throws IOException {
+    private Response upload(Transfers node, Path file) throws IOException {
         long bytes = Files.size(file);
         TransferProgress content = new TransferProgress(Files.newInputStream(file), bytes, errors);
         try (content) {

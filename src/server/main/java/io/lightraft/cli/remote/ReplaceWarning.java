@@ -1,6 +1,5 @@
 package io.lightraft.cli.remote;
 
-import io.lightraft.cli.remote.RemoteCommand.Node;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -24,7 +23,7 @@ final class ReplaceWarning {
     private ReplaceWarning() {}
 
     @SuppressWarnings("SystemConsoleNull") // JDK 22 to 24 have a console without a terminal; that only costs the pause
-    static void print(Node node, PrintStream errors) throws IOException {
+    static void print(Transfers node, PrintStream errors) throws IOException {
         JsonNode found = query(node, List.of(TABLES)).path(0);
         List<String> tables = found.path("values")
                 .valueStream()
@@ -57,7 +56,7 @@ final class ReplaceWarning {
     }
 
     /** Returns no results if the node refuses the request: the load itself will report why. */
-    private static JsonNode query(Node node, List<String> queries) throws IOException {
+    private static JsonNode query(Transfers node, List<String> queries) throws IOException {
         RequestBody body =
                 RequestBody.create(JsonMapper.shared().writeValueAsBytes(queries), MediaType.get("application/json"));
         try (Response response = node.send("/db/query?timeout=5s", body)) {

@@ -52,13 +52,13 @@ final class ClientShell implements ShellHost {
 
     ClientShell(
             ClusterConnection connection,
-            RemoteStream stream,
+            RemoteSession session,
             ShellSettings settings,
             ShellOutput out,
             PrintStream progress) {
         this.connection = connection;
         this.out = out;
-        backend = new RemoteBackend(connection, stream, out);
+        backend = new RemoteBackend(connection, session, out);
         files = new FileCommands(connection, backend, out, progress);
         shell = new QueryShell(backend, this, settings, out);
     }

@@ -1,94 +1,55 @@
 package io.lightraft.cli.shell;
 
-import io.lightraft.cli.remote.MemberAddresses;
-import io.lightraft.cli.remote.RemoteCommand;
-import io.lightraft.cli.remote.RemoteCommand.Node;
-import io.lightraft.common.DaemonThreads;
-import io.lightraft.common.RepeatedTask;
-import io.lightraft.server.access.Login;
+import io.lightraft.cli.remote.NodeClient;
+import io.lightraft.cli.remote.NodeFinder;
+import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.ConnectException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import okhttp3.Call;
-import okhttp3.EventListener;
-import okhttp3.Headers;
-import okhttp3.HttpUrl;
-import okhttp3.OkHttpClient;
-import okhttp3.Response;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
-/**
- * The node that the shell talks to, and the way to another one. Only {@link #cancel} may be called from other threads.
- */
-final class ClusterConnection implements AutoCloseable {
+/** The shell's node and login, and the request that Ctrl-C cancels. Only {@link #cancel} is for other threads. */
+final class ClusterConnection {
 
-    /** Finds a node as at the start: the one in the URL, or one of {@code lightraft.toml}. */
-    interface Finder {
-        Node find() throws IOException;
-    }
+    private static final int UNAUTHORIZED = 401;
+    private static final Duration MEMBERS_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final long WATCH_MILLIS = 2_000;
-    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
-    /** A node that doesn't answer a probe for this long counts as lost, as after a power cut. */
-    private static final Duration SILENCE = Duration.ofSeconds(10);
-
-    private final Finder finder;
-    private final OkHttpClient plain;
-    private final OkHttpClient cancellable;
-    private final HttpUrl first;
-    private final ScheduledExecutorService watchdog =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("shell-watchdog"));
-    private volatile HttpUrl url;
-    private volatile Headers login;
-    private List<HttpUrl> members = List.of();
-    private volatile @Nullable Call running;
+    private final NodeFinder finder;
+    private volatile Runnable cancelRunning = () -> {};
     private volatile boolean cancelled;
-    /** The call that was running at the watchdog's last turn. */
-    private @Nullable Call watched;
 
-    ClusterConnection(Finder finder) throws IOException {
+    ClusterConnection(NodeFinder finder) {
         this.finder = finder;
-        Node node = finder.find();
-        first = node.url();
-        url = first;
-        login = node.login();
-        plain = node.client();
-        cancellable = plain.newBuilder().eventListener(new CallTracker()).build();
-        RepeatedTask.start(watchdog, this::watch, WATCH_MILLIS, WATCH_MILLIS);
     }
 
-    /** Returns the current node. Its calls end with {@link #cancel}, and when the node falls silent. */
-    Node node() {
-        return new Node(url, login, cancellable);
-    }
-
-    /** Returns the current node, for short calls that have to work after {@link #cancel} too. */
-    Node briefly() {
-        return at(url, PROBE_TIMEOUT);
-    }
-
-    private Node at(HttpUrl address, Duration timeout) {
-        return new Node(address, login, plain.newBuilder().callTimeout(timeout).build());
+    NodeClient node() {
+        return finder.current();
     }
 
     /** The current node's address, for messages. */
     String address() {
-        return url.host() + ":" + url.port();
+        return node().address().toString();
     }
 
-    /** Returns the user if the URL names one and no password was given; otherwise null. */
-    @Nullable
-    String userWithoutPassword() {
-        return Login.basicHeader(first.username(), "").equals(login.get("Authorization")) ? first.username() : null;
+    /** Returns a call without a time limit, which ends with {@link #cancel}. */
+    Call newCall() {
+        Call call = new Call(Deadline.NONE);
+        onCancel(call::cancel);
+        return call;
+    }
+
+    /** Says how to end the request that begins now. */
+    void onCancel(Runnable action) {
+        cancelRunning = action;
+        if (cancelled) {
+            action.run();
+        }
     }
 
     /**
@@ -97,11 +58,10 @@ final class ClusterConnection implements AutoCloseable {
      * @return whether it did
      */
     boolean logIn(String authorization) throws IOException {
-        Headers headers = Headers.of("Authorization", authorization);
-        if (defaultSettings(new Node(url, headers, cancellable)) == null) {
+        if (defaultSettings(node().as(authorization)) == null) {
             return false;
         }
-        login = headers;
+        finder.logIn(authorization);
         return true;
     }
 
@@ -111,83 +71,58 @@ final class ClusterConnection implements AutoCloseable {
         return defaultSettings(node());
     }
 
-    private static @Nullable Settings defaultSettings(Node node) throws IOException {
-        try (Response response = node.send("/db/query?level=none&q=PRAGMA+foreign_keys", null)) {
-            if (response.code() == 401) {
+    private @Nullable Settings defaultSettings(NodeClient node) throws IOException {
+        try {
+            List<?> rows = queryLocally(node, "PRAGMA foreign_keys", newCall());
+            return Settings.NONE.with(Setting.FOREIGN_KEYS, rows.equals(List.of(List.of(1L))));
+        } catch (NodeClient.ErrorResponse e) {
+            if (e.status() == UNAUTHORIZED) {
                 return null;
             }
-            JsonNode result = json(response).at("/results/0");
-            if (!result.has("values")) {
-                throw new IOException(result.path("error").asString("the node can't answer queries yet"));
-            }
-            return Settings.NONE.with(
-                    Setting.FOREIGN_KEYS, result.at("/values/0/0").asInt() == 1);
+            throw e;
         }
     }
 
-    static JsonNode json(Response response) throws IOException {
-        try {
-            return RemoteStream.JSON.readTree(RemoteCommand.body(response));
-        } catch (JacksonException e) {
-            throw new IOException("the response is incomplete, or not from a Lightraft node. Check the URL.", e);
+    /** Reads the node's own data, outside the session and without a quorum. Each row is a list. */
+    static List<?> queryLocally(NodeClient node, String sql, Call call) throws IOException {
+        Map<?, ?> reply =
+                node.getJson("/db/query?level=none&q=" + URLEncoder.encode(sql, StandardCharsets.UTF_8), call);
+        if (!(reply.get("results") instanceof List<?> results
+                && !results.isEmpty()
+                && results.get(0) instanceof Map<?, ?> result)) {
+            throw new IOException("the node can't answer queries yet");
         }
+        if (result.get("error") instanceof String message) {
+            throw new IOException(message);
+        }
+        return result.get("values") instanceof List<?> rows ? rows : List.of();
     }
 
-    /** Asks the current node for the other members, to have somewhere to go when it is lost. */
     void learnMembers() {
-        try (Response response = briefly().send("/nodes?nonvoters&ver=2", null)) {
-            List<HttpUrl> found = new ArrayList<>();
-            for (JsonNode member : json(response).path("nodes")) {
-                HttpUrl address = HttpUrl.parse(member.path("api_addr").asString(""));
-                if (address != null && address.scheme().equals(first.scheme())) {
-                    found.add(address);
-                }
-            }
-            members = found;
+        try {
+            finder.learnMembers(MEMBERS_TIMEOUT);
         } catch (IOException e) {
             // The members known so far remain.
         }
     }
 
     /**
-     * Moves to another node: one that is ready if possible, and otherwise one that answers.
+     * Moves to another node.
      *
      * @return whether the node has changed
      */
     boolean move() {
-        List<HttpUrl> others = new ArrayList<>(MemberAddresses.usable(members, first));
-        others.removeIf(member -> MemberAddresses.isSame(member, url));
-        HttpUrl next = null;
-        for (int i = 0; i < others.size() && !cancelled; i++) {
-            try (Response response = at(others.get(i), PROBE_TIMEOUT).send("/readyz", null)) {
-                if (response.code() == 200) {
-                    next = others.get(i);
-                    break;
-                }
-                next = next == null ? others.get(i) : next;
-            } catch (IOException e) {
-                // Try the next node.
-            }
+        boolean moved = finder.failOver(this::isCancelled);
+        if (moved) {
+            learnMembers();
         }
-        try {
-            next = next == null ? finder.find().url() : next;
-        } catch (IOException e) {
-            return false;
-        }
-        if (MemberAddresses.isSame(next, url)) {
-            return false;
-        }
-        url = next;
-        return true;
+        return moved;
     }
 
-    /** Ends the running call, and all further ones until {@link #resume}. The node then cancels their statements. */
+    /** Ends the running request, and all further ones until {@link #resume}. The node then cancels their statements. */
     void cancel() {
         cancelled = true;
-        Call call = running;
-        if (call != null) {
-            call.cancel();
-        }
+        cancelRunning.run();
     }
 
     boolean isCancelled() {
@@ -196,50 +131,5 @@ final class ClusterConnection implements AutoCloseable {
 
     void resume() {
         cancelled = false;
-    }
-
-    /** A statement may take any time, so only a second connection can tell a slow one from a silent node. */
-    private void watch() {
-        Call call = running;
-        if (call != null && call == watched) {
-            try {
-                at(call.request().url(), SILENCE).send("/livez", null).close();
-            } catch (InterruptedIOException e) {
-                call.cancel();
-            } catch (IOException e) {
-                // A node that stops refuses new connections, but finishes its requests.
-                if (!(e.getCause() instanceof ConnectException)) {
-                    call.cancel();
-                }
-            }
-        }
-        watched = call;
-    }
-
-    @Override
-    public void close() {
-        watchdog.shutdownNow();
-        plain.connectionPool().evictAll();
-    }
-
-    private final class CallTracker extends EventListener {
-
-        @Override
-        public void callStart(Call call) {
-            running = call;
-            if (cancelled) {
-                call.cancel();
-            }
-        }
-
-        @Override
-        public void callEnd(Call call) {
-            running = null;
-        }
-
-        @Override
-        public void callFailed(Call call, IOException failure) {
-            running = null;
-        }
     }
 }

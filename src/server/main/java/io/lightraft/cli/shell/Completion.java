@@ -1,9 +1,8 @@
 package io.lightraft.cli.shell;
 
+import io.lightraft.cli.remote.NodeClient;
 import io.lightraft.server.format.OutputMode;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -16,13 +15,11 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import okhttp3.Response;
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /** Completes keywords, tables and columns in SQL; commands, modes and files in dot commands. */
 final class Completion implements Completer {
@@ -130,14 +127,15 @@ final class Completion implements Completer {
         if (schema == null) {
             schema = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
             for (String type : List.of("table", "view")) {
-                String sql = URLEncoder.encode(SCHEMA.formatted(type), StandardCharsets.UTF_8);
-                try (Response response = connection.briefly().send("/db/query?level=none&q=" + sql, null)) {
-                    for (JsonNode row : ClusterConnection.json(response).at("/results/0/values")) {
-                        schema.computeIfAbsent(row.path(0).asString(), table -> new ArrayList<>())
-                                .add(row.path(1).asString());
+                try {
+                    String sql = SCHEMA.formatted(type);
+                    for (Object row : ClusterConnection.queryLocally(connection.node(), sql, NodeClient.brief())) {
+                        List<?> names = (List<?>) row;
+                        schema.computeIfAbsent(String.valueOf(names.get(0)), table -> new ArrayList<>())
+                                .add(String.valueOf(names.get(1)));
                     }
                 } catch (IOException e) {
-                    break; // keywords are still completed
+                    // A broken view, or a lost node. The other names and the keywords are still completed.
                 }
             }
         }

@@ -2,8 +2,7 @@ package io.lightraft.cli.shell;
 
 import io.lightraft.backup.dump.BackupFile;
 import io.lightraft.cli.remote.ImportCommand;
-import io.lightraft.cli.remote.RemoteCommand;
-import io.lightraft.cli.remote.RemoteCommand.Node;
+import io.lightraft.cli.remote.Transfers;
 import io.lightraft.server.format.OutputMode;
 import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.sql.api.ResultSink;
@@ -31,9 +30,21 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
 /** Runs the dot commands that move data between the cluster and the client's files. Failures are thrown. */
-record FileCommands(ClusterConnection connection, RemoteBackend backend, ShellOutput out, PrintStream progress) {
+final class FileCommands {
 
     private static final String IMPORT_USAGE = "Usage: .import [--csv] [--skip N] FILE TABLE";
+
+    private final ClusterConnection connection;
+    private final RemoteBackend backend;
+    private final ShellOutput out;
+    private final PrintStream progress;
+
+    FileCommands(ClusterConnection connection, RemoteBackend backend, ShellOutput out, PrintStream progress) {
+        this.connection = connection;
+        this.backend = backend;
+        this.out = out;
+        this.progress = progress;
+    }
 
     static Path path(String name) throws IOException {
         if (name.startsWith("|")) {
@@ -72,7 +83,7 @@ record FileCommands(ClusterConnection connection, RemoteBackend backend, ShellOu
         }
         Path file = path(names.get(0));
         try (Response response = node().send("/db/backup", null)) {
-            BackupFile.write(RemoteCommand.body(response), file);
+            BackupFile.write(Transfers.body(response), file);
         }
     }
 
@@ -84,7 +95,7 @@ record FileCommands(ClusterConnection connection, RemoteBackend backend, ShellOu
                 ? ""
                 : "&tables=" + URLEncoder.encode(String.join(",", tablesLike(patterns)), StandardCharsets.UTF_8);
         try (Response response = node().send("/db/backup?fmt=sql" + tables, null)) {
-            new InputStreamReader(RemoteCommand.body(response), StandardCharsets.UTF_8).transferTo(out);
+            new InputStreamReader(Transfers.body(response), StandardCharsets.UTF_8).transferTo(out);
         }
     }
 
@@ -156,8 +167,8 @@ record FileCommands(ClusterConnection connection, RemoteBackend backend, ShellOu
         }
     }
 
-    private Node node() throws IOException {
+    private Transfers node() throws IOException {
         backend.leaveUnreachableNode();
-        return connection.node();
+        return TransferWatch.transfers(connection);
     }
 }

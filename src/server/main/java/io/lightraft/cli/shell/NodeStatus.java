@@ -1,6 +1,6 @@
 package io.lightraft.cli.shell;
 
-import io.lightraft.cli.remote.RemoteCommand.Node;
+import io.lightraft.cli.remote.NodeClient;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRole;
@@ -9,41 +9,55 @@ import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.MemberInfo;
 import io.lightraft.server.http.actuator.RaftEndpoint;
 import java.io.IOException;
-import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads a node's status over HTTP, for {@code .status} and {@code .nodes}. */
 final class NodeStatus {
 
     private NodeStatus() {}
 
-    static ReplicaStatus fetch(Node node) throws IOException {
-        RaftEndpoint.Descriptor raft;
-        try (Response response = node.send("/actuator/raft", null)) {
-            raft = RemoteStream.JSON
-                    .forType(RaftEndpoint.Descriptor.class)
+    static ReplicaStatus fetch(ClusterConnection connection) throws IOException {
+        NodeClient node = connection.node();
+        RaftEndpoint.Descriptor raft = parse(node.get("/actuator/raft", connection.newCall()));
+        Integer leader = raft.leaderId();
+        return new ReplicaStatus(
+                NodeId.of(raft.nodeId()),
+                raft.role(),
+                raft.term(),
+                leader == null ? null : NodeId.of(leader),
+                raft.commitIndex(),
+                raft.lastApplied(),
+                raft.lastLogIndex(),
+                raft.firstLogIndex(),
+                raft.snapshotIndex(),
+                node.state() == NodeClient.State.READY,
+                whyStopped(connection),
+                raft.impediment(),
+                null,
+                ReplicaStatus.Counts.NONE,
+                raft.members().stream().map(NodeStatus::member).toList());
+    }
+
+    private static RaftEndpoint.Descriptor parse(byte[] json) throws IOException {
+        try {
+            return JsonMapper.shared()
+                    .readerFor(RaftEndpoint.Descriptor.class)
                     .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .readValue(ClusterConnection.json(response));
+                    .readValue(json);
+        } catch (JacksonException e) {
+            throw new IOException("the response is incomplete, or not from a Lightraft node. Check the URL.", e);
         }
-        try (Response ready = node.send("/readyz", null);
-                Response live = node.send("/livez", null)) {
-            Integer leader = raft.leaderId();
-            return new ReplicaStatus(
-                    NodeId.of(raft.nodeId()),
-                    raft.role(),
-                    raft.term(),
-                    leader == null ? null : NodeId.of(leader),
-                    raft.commitIndex(),
-                    raft.lastApplied(),
-                    raft.lastLogIndex(),
-                    raft.firstLogIndex(),
-                    raft.snapshotIndex(),
-                    ready.code() == 200,
-                    live.code() == 200 ? null : live.body().string().replace("[+]node stopped: ", ""),
-                    raft.impediment(),
-                    null,
-                    ReplicaStatus.Counts.NONE,
-                    raft.members().stream().map(NodeStatus::member).toList());
+    }
+
+    private static @Nullable String whyStopped(ClusterConnection connection) throws IOException {
+        try {
+            connection.node().get("/livez", connection.newCall());
+            return null;
+        } catch (NodeClient.ErrorResponse e) {
+            return String.valueOf(e.getMessage()).replace("[+]node stopped: ", "");
         }
     }
 

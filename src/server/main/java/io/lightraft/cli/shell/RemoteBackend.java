@@ -1,5 +1,11 @@
 package io.lightraft.cli.shell;
 
+import io.lightraft.cli.remote.NodeClient;
+import io.lightraft.jdbc.hrana.ReplyReader;
+import io.lightraft.jdbc.hrana.ServerError;
+import io.lightraft.jdbc.resend.ResendPolicy;
+import io.lightraft.jdbc.resend.Result;
+import io.lightraft.jdbc.resend.Risk;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.shell.ShellBackend;
@@ -17,12 +23,10 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
- * Runs the shell's SQL on a node, and decides what happens when that node is lost:
+ * Runs the shell's SQL on a node, and follows the driver's {@link ResendPolicy} when that node is lost:
  *
  * <pre>
  * within a transaction              the statement fails, and the shell skips the rest of the transaction
@@ -34,12 +38,11 @@ import tools.jackson.databind.JsonNode;
 final class RemoteBackend implements ShellBackend {
 
     private static final int MAX_ATTEMPTS = 3;
-    private static final String EXPIRED = "STREAM_EXPIRED";
 
     private record Step(Statement statement, ParsedStatement parsed, ResultSink sink) {}
 
     private final ClusterConnection connection;
-    private final RemoteStream stream;
+    private final RemoteSession session;
     private final ShellOutput out;
     private final Queue<QueuedStatement> waiting = new ArrayDeque<>();
     private int waitingLength;
@@ -47,9 +50,9 @@ final class RemoteBackend implements ShellBackend {
     /** Whether the statement that is being answered has begun to print. */
     private boolean printing;
 
-    RemoteBackend(ClusterConnection connection, RemoteStream stream, ShellOutput out) {
+    RemoteBackend(ClusterConnection connection, RemoteSession session, ShellOutput out) {
         this.connection = connection;
-        this.stream = stream;
+        this.session = session;
         this.out = out;
     }
 
@@ -106,7 +109,7 @@ final class RemoteBackend implements ShellBackend {
         runAlone(statement, null, sink);
         if (wasInTransaction && !inTransaction) {
             // The shell learns of a lost transaction only from a statement. The next one must fail, not autocommit.
-            stream.close();
+            session.end();
             inTransaction = true;
         }
     }
@@ -127,7 +130,7 @@ final class RemoteBackend implements ShellBackend {
 
     /** Runs steps until one fails. Removes those that are answered, and those that must not be sent again. */
     private void run(Queue<Step> batch, @Nullable String key) throws IOException {
-        if (inTransaction && !stream.isOpen()) {
+        if (inTransaction && !session.isOpen()) {
             failInTransaction(batch, "not run.");
             return;
         }
@@ -135,58 +138,67 @@ final class RemoteBackend implements ShellBackend {
         for (int attempt = 1; again; attempt++) {
             printing = false;
             try {
-                stream.open();
-                JsonNode error = batch.element().parsed.control().isNone() ? send(batch, key) : sendControl(batch);
-                again = !error.isMissingNode() && handle(error, batch, attempt);
-            } catch (StreamFailure e) {
+                session.open();
+                ServerError error = batch.element().parsed.control().isNone() ? send(batch, key) : sendControl(batch);
+                again = error != null && handle(error, batch, attempt);
+            } catch (RequestFailure e) {
                 again = handle(e, batch, attempt);
             }
         }
     }
 
-    /** Returns the error of the first step that is left, or a missing node if all have succeeded. */
-    private JsonNode send(Queue<Step> batch, @Nullable String key) throws IOException, StreamFailure {
-        JsonNode error = RemoteStream.JSON.missingNode();
-        List<Column> columns = List.of();
-        try (RemoteStream.Cursor cursor =
-                stream.run(batch.stream().map(Step::statement).toList(), key)) {
-            for (JsonNode entry = cursor.next(); entry != null; entry = cursor.next()) {
-                switch (entry.path("type").asString("")) {
-                    case "step_begin" -> columns = RemoteStream.columns(entry);
-                    case "row" -> begin(batch.element(), columns).row(RemoteStream.row(entry));
-                    case "step_end" -> succeeded(batch.remove(), columns, entry);
-                    case "step_error", "error" -> error = entry.path("error");
-                    default -> {}
+    /** Returns the error of the first step that is left, or null if all have succeeded. */
+    private @Nullable ServerError send(Queue<Step> batch, @Nullable String key) throws IOException, RequestFailure {
+        ReplyReader reply = session.run(batch.stream().map(Step::statement).toList(), key);
+        ServerError error = null;
+        try {
+            while (session.nextStep(reply)) {
+                if (error == null && !batch.isEmpty()) {
+                    error = print(batch, reply);
                 }
             }
+        } finally {
+            reply.abandon();
         }
-        if (error.isMissingNode() && !batch.isEmpty()) {
-            throw stream.lost();
+        if (error == null && !batch.isEmpty()) {
+            throw session.lost();
         }
         return error;
     }
 
-    private ResultSink begin(Step step, List<Column> columns) throws IOException {
+    /** Prints the answer to the batch's first step and removes the step, or else returns its error. */
+    private @Nullable ServerError print(Queue<Step> batch, ReplyReader reply) throws IOException, RequestFailure {
+        Step step = batch.element();
+        for (var row = session.nextRow(reply); row != null; row = session.nextRow(reply)) {
+            begin(step, reply).row(row);
+        }
+        if (reply.error() != null) {
+            return reply.error();
+        }
+        batch.remove();
+        session.succeeded(step.parsed.text(), reply, inTransaction);
+        if (reply.columns().isEmpty() && !step.parsed.onlyReads() && step.parsed.kind() != SqlText.Kind.SETTING) {
+            step.sink.changed(reply.changedRows(), 0);
+        } else {
+            begin(step, reply).endOfRows();
+        }
+        printing = false;
+        return null;
+    }
+
+    private ResultSink begin(Step step, ReplyReader reply) throws IOException {
         if (!printing) {
             printing = true;
-            step.sink.columns(columns);
+            step.sink.columns(reply.columns().stream()
+                    .map(column -> new Column(column.name(), null))
+                    .toList());
         }
         return step.sink;
     }
 
-    private void succeeded(Step step, List<Column> columns, JsonNode end) throws IOException {
-        stream.succeeded(step.parsed.text(), end, inTransaction);
-        if (columns.isEmpty() && !step.parsed.onlyReads() && step.parsed.kind() != SqlText.Kind.SETTING) {
-            step.sink.changed(end.path("affected_row_count").asLong(0), 0);
-        } else {
-            begin(step, columns).endOfRows();
-        }
-        printing = false;
-    }
-
-    private JsonNode sendControl(Queue<Step> batch) throws IOException, StreamFailure {
-        RemoteStream.Outcome outcome = stream.execute(List.of(batch.element().statement));
-        if (outcome.error().isMissingNode()) {
+    private @Nullable ServerError sendControl(Queue<Step> batch) throws IOException, RequestFailure {
+        RemoteSession.Outcome outcome = session.execute(List.of(batch.element().statement));
+        if (outcome.error() == null) {
             inTransaction = outcome.inTransaction();
             batch.remove().sink.nothing();
         }
@@ -194,11 +206,9 @@ final class RemoteBackend implements ShellBackend {
     }
 
     /** Handles an error that the node has reported, and says whether to send the rest of the batch again. */
-    private boolean handle(JsonNode error, Queue<Step> batch, int attempt) throws IOException {
-        String name = error.path("code").asString("");
-        String message = error.path("message").asString("");
-        if (name.equals(EXPIRED)) {
-            stream.close();
+    private boolean handle(ServerError error, Queue<Step> batch, int attempt) throws IOException {
+        if (error.is(ServerError.STREAM_EXPIRED)) {
+            session.end();
             if (inTransaction) {
                 failInTransaction(batch, "the session on " + connection.address() + " has expired.");
                 return false;
@@ -206,69 +216,99 @@ final class RemoteBackend implements ShellBackend {
                 return true;
             }
         }
-        int code = switch (name) {
-            case "SQLITE_BUSY", EXPIRED -> SqlErrors.NOT_DONE;
-            case "OUTCOME_UNKNOWN" -> SqlErrors.OUTCOME_UNKNOWN;
-            case "BLOCKED" -> SqlErrors.REFUSED;
-            case "SQLITE_INTERRUPT" -> SqlErrors.TIMED_OUT;
-            default -> SqlErrors.ERROR;
-        };
+        int code = code(error);
         if (inTransaction) {
             inTransaction = isStillInTransaction();
         } else if (code == SqlErrors.NOT_DONE && attempt == 1 && !printing && leaveUnreadyNode()) {
             return true;
         }
-        batch.remove().sink.failed(code, message);
+        batch.remove().sink.failed(code, error.message());
         return false;
+    }
+
+    private static int code(ServerError error) {
+        return switch (error.code()) {
+            case ServerError.BUSY, ServerError.STREAM_EXPIRED -> SqlErrors.NOT_DONE;
+            case ServerError.UNKNOWN -> SqlErrors.OUTCOME_UNKNOWN;
+            case "BLOCKED" -> SqlErrors.REFUSED;
+            case "SQLITE_INTERRUPT" -> SqlErrors.TIMED_OUT;
+            default -> error.isNodeUnavailable() ? SqlErrors.NOT_DONE : SqlErrors.ERROR;
+        };
     }
 
     private boolean isStillInTransaction() {
         try {
-            return stream.execute(List.of()).inTransaction();
-        } catch (StreamFailure e) {
-            stream.close();
+            return session.execute(List.of()).inTransaction();
+        } catch (RequestFailure e) {
+            session.end();
             return false;
         }
     }
 
     /** Handles a request without a complete answer, and says whether to send the rest of the batch again. */
-    private boolean handle(StreamFailure failure, Queue<Step> batch, int attempt) throws IOException {
+    private boolean handle(RequestFailure failure, Queue<Step> batch, int attempt) throws IOException {
         boolean cancelled = connection.isCancelled();
         String what = cancelled ? "cancelled." : String.valueOf(failure.getMessage());
-        if (failure.kind() == StreamFailure.Kind.REFUSED) {
+        if (failure.kind() == RequestFailure.Kind.REFUSED) {
             batch.remove().sink.failed(SqlErrors.REFUSED, what);
             return false;
         }
-        stream.close();
+        session.end();
         Step step = batch.peek();
         if (step == null) { // only the end of the response is missing
             return false;
         }
-        boolean sent = failure.kind() == StreamFailure.Kind.LOST;
-        TransactionControl control = step.parsed.control();
-        boolean mayCommit =
-                control.kind() == TransactionControl.Kind.COMMIT || control.kind() == TransactionControl.Kind.RELEASE;
-        boolean harmless = step.parsed.onlyReads() || step.parsed.kind() == SqlText.Kind.SETTING || control.opens();
+        Risk risk = risk(step.parsed);
+        boolean sent = failure.kind() == RequestFailure.Kind.LOST;
         boolean moved = !cancelled && move();
-        if (sent && (inTransaction ? mayCommit : !harmless)) {
-            inTransaction = false;
-            String others = batch.size() == 1
-                    ? "this statement was"
-                    : "this statement and the next " + (batch.size() - 1) + " were";
-            batch.clear();
-            step.sink.failed(
-                    SqlErrors.OUTCOME_UNKNOWN,
-                    "outcome unknown: " + what + " Check whether " + others + " applied before retrying.");
-        } else if (inTransaction) {
-            failInTransaction(batch, what);
-        } else if (!cancelled && !printing && (sent ? attempt == 1 : moved && attempt < MAX_ATTEMPTS)) {
-            return true;
-        } else {
-            String advice =
-                    printing ? " The result is incomplete." : cancelled ? "" : " Nothing was done; try again later.";
-            batch.remove().sink.failed(cancelled && harmless ? SqlErrors.INTERRUPT : SqlErrors.NOT_DONE, what + advice);
+        boolean mayResend = !cancelled && !printing && !inTransaction && (sent || moved);
+        switch (ResendPolicy.decide(risk, sent ? Result.BROKEN : Result.NOT_SENT, attempt, false, mayResend)
+                .action()) {
+            case RESEND, FAIL_OVER -> {
+                return true;
+            }
+            case UNKNOWN -> failWithUnknownOutcome(batch, what);
+            case LOST, NOT_DONE, DELIVER -> failWithoutEffect(batch, what, cancelled && risk == Risk.NONE);
         }
         return false;
+    }
+
+    /** A write counts as one without a key even after {@code .once KEY}: whether to repeat it is the user's choice. */
+    private Risk risk(ParsedStatement statement) {
+        TransactionControl control = statement.control();
+        if (inTransaction) {
+            boolean mayCommit = control.kind() == TransactionControl.Kind.COMMIT
+                    || control.kind() == TransactionControl.Kind.RELEASE;
+            return mayCommit ? Risk.COMMITS : Risk.IN_TRANSACTION;
+        }
+        boolean harmless = statement.onlyReads() || statement.kind() == SqlText.Kind.SETTING || control.opens();
+        return harmless ? Risk.NONE : Risk.SEPARATE_WRITES;
+    }
+
+    private void failWithUnknownOutcome(Queue<Step> batch, String what) throws IOException {
+        inTransaction = false;
+        Step step = batch.element();
+        String statements = batch.size() == 1
+                ? "this statement was"
+                : "this statement and the next " + (batch.size() - 1) + " were";
+        batch.clear();
+        step.sink.failed(
+                SqlErrors.OUTCOME_UNKNOWN,
+                "outcome unknown: " + what + " Check whether " + statements + " applied before retrying.");
+    }
+
+    private void failWithoutEffect(Queue<Step> batch, String what, boolean interrupted) throws IOException {
+        if (inTransaction) {
+            failInTransaction(batch, what);
+            return;
+        }
+        String advice = "";
+        if (printing) {
+            advice = " The result is incomplete.";
+        } else if (!connection.isCancelled()) {
+            advice = " Nothing was done; try again later.";
+        }
+        batch.remove().sink.failed(interrupted ? SqlErrors.INTERRUPT : SqlErrors.NOT_DONE, what + advice);
     }
 
     private void failInTransaction(Queue<Step> batch, String what) throws IOException {
@@ -283,14 +323,10 @@ final class RemoteBackend implements ShellBackend {
 
     /** Moves to another node if this one is gone or can't serve, as when it is cut off from the others. */
     private boolean leaveUnreadyNode() throws IOException {
-        try (Response response = connection.briefly().send("/readyz", null)) {
-            if (response.code() == 200) {
-                return false;
-            }
-        } catch (IOException e) {
-            // It is gone.
+        if (connection.node().state() == NodeClient.State.READY) {
+            return false;
         }
-        stream.close();
+        session.end();
         return move();
     }
 
@@ -299,7 +335,6 @@ final class RemoteBackend implements ShellBackend {
         if (!connection.move()) {
             return false;
         }
-        connection.learnMembers();
         out.notice("Node " + before + " is unavailable. Connected to " + connection.address() + ".\n");
         return true;
     }
@@ -311,7 +346,7 @@ final class RemoteBackend implements ShellBackend {
 
     @Override
     public void rollBack() {
-        stream.close();
+        session.end();
         inTransaction = false;
     }
 
@@ -319,18 +354,17 @@ final class RemoteBackend implements ShellBackend {
     public ReplicaStatus status() {
         try {
             leaveUnreachableNode();
-            return NodeStatus.fetch(connection.node());
+            return NodeStatus.fetch(connection);
         } catch (IOException e) {
             throw new ReplicaException.Rejected("no status from " + connection.address() + ": " + e.getMessage());
         }
     }
 
-    /** Moves to another node if this one doesn't answer. For commands that don't go through the stream. */
+    /** Moves to another node if this one doesn't answer. For commands that don't go through the session. */
     void leaveUnreachableNode() throws IOException {
-        try {
-            connection.briefly().send("/livez", null).close();
-        } catch (IOException e) {
-            leaveUnreadyNode();
+        if (connection.node().state() == NodeClient.State.UNREACHABLE) {
+            session.end();
+            move();
         }
     }
 }

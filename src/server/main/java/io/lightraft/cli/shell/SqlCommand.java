@@ -71,6 +71,14 @@ public final class SqlCommand extends RemoteCommand {
             description = "Separate columns with TEXT, such as a semicolon.")
     private @Nullable String separator;
 
+    /** For picocli, which sets the fields. */
+    public SqlCommand() {}
+
+    /** Creates the command for a URL and SQL, without options. */
+    public SqlCommand(List<String> words) {
+        this.words = words;
+    }
+
     @Override
     protected int run() throws IOException {
         OutputMode mode = OutputMode.of(format);
@@ -93,30 +101,30 @@ public final class SqlCommand extends RemoteCommand {
             output.format().separator(separator.replace("\\t", "\t"));
         }
 
-        try (ClusterConnection connection = new ClusterConnection(() -> connect(url))) {
-            ShellSettings settings = new ShellSettings(ReadOptions.DEFAULT.timeout());
-            RemoteStream stream = new RemoteStream(connection, settings::readOptions, logIn(connection));
-            connection.learnMembers();
-            // Otherwise the transaction of a shell that is killed would block other writers until its timeout.
-            Thread hook = new Thread(
-                    () -> {
-                        connection.cancel(); // first, so that no statement runs after the rollback
-                        stream.close();
-                    },
-                    "shell-shutdown");
-            Runtime.getRuntime().addShutdownHook(hook);
-            try {
-                ClientShell client = new ClientShell(connection, stream, settings, output, errors);
-                return interactive ? Interactive.run(client, connection, output) : runScript(client, texts, output);
-            } catch (StandardOutput.Failure e) {
-                if (e.isClosedPipe()) {
-                    return CLOSED_PIPE;
-                }
-                throw e;
-            } finally {
-                stream.close();
-                removeShutdownHook(hook);
+        ClusterConnection connection = new ClusterConnection(connect(url));
+        ShellSettings settings = new ShellSettings(ReadOptions.DEFAULT.timeout());
+        RemoteSession session = new RemoteSession(connection, settings::readOptions, logIn(connection));
+        connection.learnMembers();
+        // Otherwise the transaction of a shell that is killed would block other writers until its timeout.
+        Thread hook = new Thread(
+                () -> {
+                    connection.cancel(); // first, so that no statement runs after the rollback
+                    session.end();
+                },
+                "shell-shutdown");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            ClientShell client = new ClientShell(connection, session, settings, output, errors);
+            return interactive ? Interactive.run(client, connection, output) : runScript(client, texts, output);
+        } catch (StandardOutput.Failure e) {
+            if (e.isClosedPipe()) {
+                return CLOSED_PIPE;
             }
+            throw e;
+        } finally {
+            session.disconnect();
+            session.end();
+            removeShutdownHook(hook);
         }
     }
 
@@ -140,8 +148,8 @@ public final class SqlCommand extends RemoteCommand {
 
     /** Logs in if the cluster has users, and returns the settings that its sessions begin with. */
     private Settings logIn(ClusterConnection connection) throws IOException {
-        String user = connection.userWithoutPassword();
-        boolean given = connection.node().login().size() > 0 && user == null;
+        String user = userWithoutPassword();
+        boolean given = connection.node().authorization() != null && user == null;
         // An empty password would count as a wrong guess.
         Settings settings = user != null && Terminals.isInput() ? null : connection.defaultSettings();
         for (int i = 0; settings == null && !given && Terminals.isInput() && i < MAX_PASSWORD_PROMPTS; i++) {

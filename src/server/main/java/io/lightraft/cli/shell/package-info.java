@@ -2,9 +2,9 @@
  * The command {@code sql}: the shell of {@code server.shell}, run on the client.
  *
  * <pre>
- *   SqlCommand ─► Interactive, or a script ─► QueryShell ─┬─► RemoteBackend ─► RemoteStream ─► ClusterConnection
- *                                                         │   what is retried   Hrana           login, failover, Ctrl-C
- *                                                         └─► ClientHost      the commands that use files
+ *   SqlCommand ─► Interactive, or a script ─► QueryShell ─┬─► RemoteBackend ─► RemoteSession ─► the driver's client
+ *                                                         │   after a failure   session state
+ *                                                         └─► ClientShell     the commands that use files
  * </pre>
  */
 @NullMarked

@@ -1,12 +1,12 @@
 package io.lightraft.cli.shell;
 
 /** Why a request has no answer, or only a part of one. Unlike an IOException, it never comes from the shell's output. */
-final class StreamFailure extends Exception {
+final class RequestFailure extends Exception {
 
     enum Kind {
         /** Nothing was sent, and the node seems to be gone. */
         UNREACHABLE,
-        /** The node did nothing, and the stream is as it was. */
+        /** The node did nothing, and the session is as it was. */
         REFUSED,
         /** The request may have run. */
         LOST
@@ -14,7 +14,7 @@ final class StreamFailure extends Exception {
 
     private final Kind kind;
 
-    StreamFailure(Kind kind, String message) {
+    RequestFailure(Kind kind, String message) {
         super(message);
         this.kind = kind;
     }
