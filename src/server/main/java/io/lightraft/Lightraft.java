@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.helpers.NOP_FallbackServiceProvider;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
@@ -29,9 +30,6 @@ public final class Lightraft {
     private Lightraft() {}
 
     public static void main(String[] args) throws Exception {
-        // Must be set before the first DNS lookup.
-        Security.setProperty("networkaddress.cache.ttl", ADDRESS_SECONDS);
-        Security.setProperty("networkaddress.cache.negative.ttl", "1");
         List<String> words = List.of(args);
         if (words.contains("--help") || words.contains("-h")) {
             System.out.print(Commands.help(args[0]));
@@ -50,14 +48,30 @@ public final class Lightraft {
 
     /** Runs a command on a thread with a large stack: the main thread's is too small for SQLite's recursion. */
     private static int runCommand(String[] args) throws Exception {
-        // Commands print their own progress. The log output of a node's components would get mixed into it.
-        LoggingSystem.get(Lightraft.class.getClassLoader()).setLogLevel(LoggingSystem.ROOT_LOGGER_NAME, LogLevel.WARN);
+        // Must be set before the first DNS lookup. Unlike the security property, this loads no loggers.
+        System.setProperty("sun.net.inetaddr.ttl", ADDRESS_SECONDS);
+        quietLogging(args[0]);
         FutureTask<Integer> task = new FutureTask<>(() -> Commands.run(System.out, System.err, SETTINGS, args));
         DaemonThreads.create("command", task).start();
         return task.get();
     }
 
+    /** Commands print their own progress. The log output of a node's components would get mixed into it. */
+    private static void quietLogging(String command) {
+        if (command.equals("sql")) {
+            // Scripts run the shell once per statement, and it has nothing to log, so it doesn't start Logback.
+            System.setProperty("slf4j.provider", NOP_FallbackServiceProvider.class.getName());
+            System.setProperty("slf4j.internal.verbosity", "warn");
+        } else {
+            LoggingSystem.get(Lightraft.class.getClassLoader())
+                    .setLogLevel(LoggingSystem.ROOT_LOGGER_NAME, LogLevel.WARN);
+        }
+    }
+
     private static void start(String[] args) {
+        // Must be set before the first DNS lookup.
+        Security.setProperty("networkaddress.cache.ttl", ADDRESS_SECONDS);
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
         Launcher launcher = new Launcher(System.err);
         StopSignals.exitCleanly();
         Runtime.getRuntime().addShutdownHook(new Thread(launcher::stop, "shutdown"));

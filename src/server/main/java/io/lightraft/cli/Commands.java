@@ -37,8 +37,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
                   --version                Print the version.
                   -h, --help               Print this help. After a command, print the help for that command.
                 """,
-        usageHelpWidth = 120,
-        subcommands = {
+        usageHelpWidth = 120)
+public final class Commands {
+
+    private static final List<Class<? extends Subcommand>> ALL = List.of(
             SqlCommand.class,
             BackupCommand.class,
             LoadCommand.class,
@@ -49,15 +51,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
             UndoCommand.class,
             RecoverCommand.class,
             SkipCommand.class,
-            TrainingRun.class
-        })
-public final class Commands {
+            TrainingRun.class);
 
     private Commands() {}
 
     /** Returns the help for a command, or the general help if there is no command with this name. */
     public static String help(String name) {
-        CommandLine all = parser();
+        CommandLine all = parser(name);
         return all.getSubcommands().getOrDefault(name, all).getUsageMessage(Ansi.OFF);
     }
 
@@ -68,26 +68,49 @@ public final class Commands {
      */
     public static int run(
             PrintStream out, PrintStream errors, UnaryOperator<@Nullable String> properties, String... arguments) {
-        try {
-            Subcommand command = parser().parseArgs(arguments)
-                    .subcommand()
-                    .commandSpec()
-                    .commandLine()
-                    .getCommand();
-            return command.execute(out, errors, properties);
-        } catch (ParameterException e) {
-            String message = e instanceof UnmatchedArgumentException unknown
-                    ? "unknown argument " + unknown.getUnmatched().get(0)
-                    : String.valueOf(e.getMessage());
-            errors.println(Subcommand.withoutPasswords(message, List.of(arguments)));
-            errors.print(help(arguments[0]));
-            return ExitCode.FAILED;
+        List<String> words = List.of(arguments);
+        Subcommand command = isSqlWithoutOptions(words)
+                ? new SqlCommand(words.subList(1, words.size()))
+                : Parser.parse(words, errors);
+        return command == null ? ExitCode.FAILED : command.execute(words, out, errors, properties);
+    }
+
+    /** Then there is nothing to parse, and loading picocli would double the time that a statement takes. */
+    private static boolean isSqlWithoutOptions(List<String> words) {
+        return words.get(0).equals("sql") && words.stream().noneMatch(word -> word.startsWith("-"));
+    }
+
+    /** A class of its own, because the JVM loads the exceptions that a class catches. */
+    private static final class Parser {
+
+        /** Returns the command with its options set, or prints the mistake and returns null. */
+        static @Nullable Subcommand parse(List<String> words, PrintStream errors) {
+            try {
+                return parser(words.get(0))
+                        .parseArgs(words.toArray(String[]::new))
+                        .subcommand()
+                        .commandSpec()
+                        .commandLine()
+                        .getCommand();
+            } catch (ParameterException e) {
+                String message = e instanceof UnmatchedArgumentException unknown
+                        ? "unknown argument " + unknown.getUnmatched().get(0)
+                        : String.valueOf(e.getMessage());
+                errors.println(Subcommand.withoutPasswords(message, words));
+                errors.print(help(words.get(0)));
+                return null;
+            }
         }
     }
 
-    private static CommandLine parser() {
-        return new CommandLine(new Commands())
-                .setExpandAtFiles(false) // a file name may start with @
+    /** Picocli takes long to inspect a class, so it gets only the named command, if there is one. */
+    private static CommandLine parser(String name) {
+        List<Class<? extends Subcommand>> named = ALL.stream()
+                .filter(type -> type.getAnnotation(Command.class).name().equals(name))
+                .toList();
+        CommandLine parser = new CommandLine(new Commands());
+        (named.isEmpty() ? ALL : named).forEach(parser::addSubcommand);
+        return parser.setExpandAtFiles(false) // a file name may start with @
                 .setOverwrittenOptionsAllowed(true)
                 .setAllowOptionsAsOptionParameters(true);
     }

@@ -4,14 +4,19 @@ import io.lightraft.app.Launcher;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.Subcommand;
-import io.lightraft.cli.shell.SqlCommand;
 import io.lightraft.common.HttpClients;
+import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.ClusterAddress;
+import io.lightraft.jdbc.hrana.HranaStream;
+import io.lightraft.jdbc.hrana.ReplyReader;
+import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.node.api.Deadline;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,8 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
@@ -28,8 +31,8 @@ import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
+import org.slf4j.helpers.NOP_FallbackServiceProvider;
 import org.springframework.util.FileSystemUtils;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 
@@ -49,7 +52,7 @@ public final class TrainingRun extends Subcommand {
     private static final int NODES = 2;
     private static final int CLIENTS = 8;
     private static final List<String> TRANSACTION_MODES = List.of("DEFERRED", "IMMEDIATE", "CONCURRENT", "READONLY");
-    private static final Pattern BATON = Pattern.compile("\"baton\":(\"[^\"]*\")");
+    private static final int CONNECT_MILLIS = 60_000;
 
     /** Only the first one counts. */
     @Unmatched
@@ -81,10 +84,10 @@ public final class TrainingRun extends Subcommand {
                 send(http, url + "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
                 send(http, url + "/actuator/health", "");
             }
-            // The shell starts from the same archive.
+            // The shell starts from the same archive, and has these loggers.
+            new NOP_FallbackServiceProvider().getLoggerFactory().getLogger("shell");
             PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-            CommandLine.populateCommand(new SqlCommand(), urls[0], "SELECT 1", ".mode csv", "SELECT 1.5")
-                    .execute(nowhere, errors, name -> null);
+            Commands.run(nowhere, errors, name -> null, "sql", urls[0], "SELECT 1", ".mode csv", "SELECT 1.5");
             Deadline end = Deadline.in(Duration.ofSeconds(Math.max(0, Long.parseLong(seconds))));
             IntStream.range(0, CLIENTS)
                     .mapToObj(client -> CompletableFuture.runAsync(
@@ -108,12 +111,15 @@ public final class TrainingRun extends Subcommand {
 
     /** Sends typical application requests until the time is up. */
     private static void use(OkHttpClient http, String url, Deadline end) {
-        try {
+        ClusterAddress.Host host =
+                new ClusterAddress.Host("127.0.0.1", URI.create(url).getPort());
+        try (HranaStream stream =
+                HranaStream.to(new ClusterAddress(List.of(host), null, null, CONNECT_MILLIS, null), "linearizable")) {
             do {
                 send(http, url + "/db/execute", "[[\"INSERT INTO t(b) VALUES(?)\", \"x\"]]");
                 send(http, url + "/db/query?level=linearizable", "[[\"SELECT * FROM t WHERE a = ?\", 1]]");
                 for (String mode : TRANSACTION_MODES) {
-                    transaction(http, url, mode);
+                    transaction(stream, mode);
                 }
             } while (!end.hasPassed());
         } catch (IOException e) {
@@ -122,24 +128,24 @@ public final class TrainingRun extends Subcommand {
     }
 
     /** Runs a transaction as the JDBC driver does, with a request for each statement. Failures train the JVM as well. */
-    private static void transaction(OkHttpClient http, String url, String mode) throws IOException {
-        String insert = "INSERT INTO t(b) VALUES(?)";
-        String baton = cursor(http, url, "null", step("BEGIN " + mode), step("SELECT * FROM t WHERE a = ?"));
-        baton = cursor(http, url, baton, step(mode.equals("READONLY") ? "SELECT ?" : insert));
-        baton = cursor(http, url, baton, step("COMMIT"));
-        send(http, url + "/v3/pipeline", "{\"baton\":" + baton + ",\"requests\":[{\"type\":\"close\"}]}");
+    private static void transaction(HranaStream stream, String mode) throws IOException {
+        String statement = mode.equals("READONLY") ? "SELECT ?" : "INSERT INTO t(b) VALUES(?)";
+        request(stream, "BEGIN " + mode, "SELECT * FROM t WHERE a = ?");
+        request(stream, statement);
+        request(stream, "COMMIT");
     }
 
-    private static String step(String sql) {
-        String args = sql.contains("?") ? ",\"args\":[{\"type\":\"integer\",\"value\":\"1\"}]" : "";
-        return "{\"stmt\":{\"sql\":\"" + sql + "\"" + args + "}}";
-    }
-
-    /** Sends steps to a stream, and returns its next baton as JSON. */
-    private static String cursor(OkHttpClient http, String url, String baton, String... steps) throws IOException {
-        String body = "{\"baton\":" + baton + ",\"batch\":{\"steps\":[" + String.join(",", steps) + "]}}";
-        Matcher next = BATON.matcher(send(http, url + "/v3/cursor", body));
-        return next.find() ? next.group(1) : "null";
+    private static void request(HranaStream stream, String... statements) throws IOException {
+        List<Step> steps = new ArrayList<>();
+        for (String sql : statements) {
+            steps.add(new Step(Step.When.ALWAYS, sql, sql.contains("?") ? List.of(1L) : List.of()));
+        }
+        Call call = new Call(io.lightraft.jdbc.hrana.Deadline.NONE);
+        stream.connect(!stream.isNew(), call);
+        ReplyReader reply = stream.run(steps, true, null, call);
+        while (reply.nextStep()) {
+            // The answers don't matter.
+        }
     }
 
     private static String toml(Path directory, List<Integer> ports) {

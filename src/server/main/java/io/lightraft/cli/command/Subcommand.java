@@ -41,17 +41,18 @@ public abstract class Subcommand {
     /**
      * Runs the command, prints the reason if it fails, and returns the exit code.
      *
+     * @param arguments the command line, whose passwords are left out of messages
      * @param properties looks up a system property; returns null if it is not set
      */
-    public final int execute(PrintStream out, PrintStream errors, UnaryOperator<@Nullable String> properties) {
+    public final int execute(
+            List<String> arguments, PrintStream out, PrintStream errors, UnaryOperator<@Nullable String> properties) {
         this.out = out;
         this.errors = errors;
         this.properties = properties;
         try {
             return run();
         } catch (IOException | RuntimeException e) {
-            errors.println(withoutPasswords(
-                    describe(e), spec.commandLine().getParseResult().originalArgs()));
+            errors.println(withoutPasswords(describe(e), arguments));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -66,10 +67,10 @@ public abstract class Subcommand {
     }
 
     protected final String name() {
-        return spec.name();
+        return getClass().getAnnotation(Command.class).name();
     }
 
-    /** Returns an error about wrong arguments, followed by the command's help. */
+    /** Returns an error about wrong arguments, followed by the command's help. Only for what picocli has parsed. */
     protected final StartupException usageError(String message) {
         return new StartupException(
                 message + "\n" + spec.commandLine().getUsageMessage().stripTrailing());
