@@ -199,7 +199,12 @@ final class TransactionConnection {
     }
 
     StatementResult write(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
-        return watched(() -> executor.step(recorded));
+        if (!SnippetLimit.appliesTo(recorded.statement().sql())) {
+            return watched(() -> executor.step(recorded));
+        }
+        try (SnippetLimit limit = new SnippetLimit(writer.connection())) {
+            return limit.check(watched(() -> executor.step(recorded)));
+        }
     }
 
     /** See {@link CommandExecutor#failsAlone}. */

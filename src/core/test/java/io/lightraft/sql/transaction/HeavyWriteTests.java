@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,6 +76,19 @@ class HeavyWriteTests {
 
         assertThat(leader.log.entries().size() - before).isLessThan(20);
         assertThat(client.rows("SELECT v FROM t WHERE id = 7")).isEqualTo("10");
+    }
+
+    @Test
+    void snippetIsRefusedOnlyForLongDocuments() {
+        String write = "INSERT INTO snippet(body) SELECT snippet(f, 0, '[', ']', '', 1) FROM f WHERE f MATCH ";
+        Client client = leader.client(
+                "CREATE VIRTUAL TABLE f USING fts5(x)",
+                "CREATE TABLE snippet(body)",
+                "INSERT INTO f VALUES('short'), (replace(printf('%.*c', 150000, 'a'), 'a', 'a '))");
+
+        assertThat(client.ask(write + "'a'")).startsWith(Answer.FAILED + SqlErrors.TOO_BIG);
+        client.run(write + "'short'", "BEGIN", "INSERT INTO snippet(body) VALUES(zeroblob(200000))", "COMMIT");
+        assertThat(client.rows("SELECT length(body) FROM snippet")).isEqualTo("7 200000");
     }
 
     @Test
