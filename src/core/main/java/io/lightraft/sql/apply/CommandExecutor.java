@@ -332,7 +332,11 @@ public final class CommandExecutor implements AutoCloseable {
         if (result instanceof StatementResult.Failed failed) {
             boolean counted = (lost.containsKey(number) || runner.ran())
                     && call.text.head().countsRows();
-            counts.failed(counted, SqlErrors.isConstraint(failed.code()));
+            if (counted && lost.containsKey(number) && rules.resetChangesAfterRollback()) {
+                counts.rolledBack();
+            } else {
+                counts.failed(counted, SqlErrors.isConstraint(failed.code()));
+            }
             if (SqlErrors.isConstraint(failed.code())) {
                 // SQLite has already undone what it should; OR FAIL and RAISE(FAIL) keep the earlier changes.
                 savepoint.releaseAfter(number, failed);

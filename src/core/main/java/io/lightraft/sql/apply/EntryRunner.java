@@ -156,10 +156,17 @@ final class EntryRunner {
             database.executor().feed().endEntry();
         }
         if (key != null && outcome.isFinal()) {
-            boolean atomic = !(command instanceof Command.Write write) || write.mode() == Command.Mode.ATOMIC;
-            database.keys().remember(key, outcome.results(), atomic, clockMillis);
+            database.keys().remember(key, outcome.results(), isUndoneByFailure(command, outcome), clockMillis);
         }
         return outcome;
+    }
+
+    /** Whether a failure among a command's results means that nothing was done. */
+    private boolean isUndoneByFailure(Command command, CommandOutcome outcome) {
+        if (command instanceof Command.Write write) {
+            return write.mode() == Command.Mode.ATOMIC;
+        }
+        return !outcome.ran() || !new Rules(database.rulesVersion()).treatHeavyFailuresAlike();
     }
 
     static ChangeRecorder.Entry forFeed(DecodedEntry work, long logClockMillis) {

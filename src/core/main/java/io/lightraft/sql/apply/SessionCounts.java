@@ -180,6 +180,12 @@ final class SessionCounts {
         exact = false;
     }
 
+    /** Updates the values for a statement that is not run again, as it rolled back the SQLite transaction. */
+    void rolledBack() {
+        changesBefore = 0;
+        exact = false;
+    }
+
     /** Resets the values after a statement was rolled back. */
     void undone(long rowidBefore) throws SQLException {
         rowsAffected = 0;

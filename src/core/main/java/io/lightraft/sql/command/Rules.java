@@ -173,4 +173,9 @@ public record Rules(int version) {
     public boolean treatFullTextCallsAsHeavy() {
         return areAtLeast(6);
     }
+
+    /** Whether changes() is 0 after a statement that failed with OR ROLLBACK or RAISE(ROLLBACK), as in SQLite. */
+    public boolean resetChangesAfterRollback() {
+        return areAtLeast(6);
+    }
 }

@@ -9,6 +9,7 @@ import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How writes beyond an entry's budget get along with each other, and with transactions. */
 class HeavyWriteTests {
@@ -89,6 +92,39 @@ class HeavyWriteTests {
         assertThat(client.ask(write + "'a'")).startsWith(Answer.FAILED + SqlErrors.TOO_BIG);
         client.run(write + "'short'", "BEGIN", "INSERT INTO snippet(body) VALUES(zeroblob(200000))", "COMMIT");
         assertThat(client.rows("SELECT length(body) FROM snippet")).isEqualTo("7 200000");
+    }
+
+    /** Sends statements with a key, and returns their failures. */
+    private List<String> failuresWithKey(String key, String... statements) throws IOException {
+        List<String> failures = new ArrayList<>();
+        leader.database.execute(
+                new Session(),
+                Stream.of(statements).map(Statement::of).toList(),
+                new WriteOptions(false, Duration.ofSeconds(20), key),
+                (code, message) -> failures.add(message));
+        return failures;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SCAN, "UPDATE t SET v = 1 WHERE id = 7"})
+    void aRepeatWhoseResultsWereTooLargeSaysWhatWasStored(String first) throws IOException {
+        String[] request = {first, "INSERT INTO t(v) VALUES(1) RETURNING zeroblob(20000)", "INSERT INTO t VALUES(1, 1)"
+        };
+        failuresWithKey("k", request);
+
+        assertThat(failuresWithKey("k", request))
+                .hasSize(3)
+                .allMatch(one -> one.contains("1 of its 3 statements failed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SCAN, "UPDATE t SET v = 1 WHERE id = 7"})
+    void aStatementThatRollsBackHasChangedNoRows(String first) throws IOException {
+        assertThat(failuresWithKey(
+                        "k", first, "INSERT OR ROLLBACK INTO t VALUES(1, 1)", "INSERT INTO t VALUES(-1, changes())"))
+                .hasSize(1);
+
+        assertThat(leader.client().rows("SELECT v FROM t WHERE id = -1")).isEqualTo("0");
     }
 
     @Test
