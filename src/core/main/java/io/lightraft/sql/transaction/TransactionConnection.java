@@ -199,11 +199,16 @@ final class TransactionConnection {
     }
 
     StatementResult write(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
+        return watchedWrite(recorded, () -> executor.step(recorded));
+    }
+
+    private StatementResult watchedWrite(RecordedStatement recorded, Execution write)
+            throws SQLException, CommandExecutor.TransactionLost {
         if (!SnippetLimit.appliesTo(recorded.statement().sql())) {
-            return watched(() -> executor.step(recorded));
+            return watched(write);
         }
         try (SnippetLimit limit = new SnippetLimit(writer.connection())) {
-            return limit.check(watched(() -> executor.step(recorded)));
+            return limit.check(watched(write));
         }
     }
 
@@ -222,12 +227,12 @@ final class TransactionConnection {
     /** See {@link CommandExecutor#repeat}. */
     void repeat(RecordedStatement recorded, StatementResult.@Nullable Failed known)
             throws SQLException, CommandExecutor.TransactionLost {
-        executor.repeat(recorded, known);
+        watchedWrite(recorded, () -> executor.repeat(recorded, known));
     }
 
     /** Runs a write again that has succeeded before. After a failure, the caller must roll back. */
     StatementResult redo(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
-        return executor.redo(recorded);
+        return watchedWrite(recorded, () -> executor.redo(recorded));
     }
 
     /** Runs a read, which sees the transaction's snapshot and its own writes. */
