@@ -115,7 +115,7 @@ class ResumeTests {
 
     @Test
     void readsStayOutOfTheLog() {
-        leader.client(CONCURRENT, "SELECT 1", "DELETE FROM other", "SELECT 2", "COMMIT");
+        leader.client(CONCURRENT, "SELECT 1", "DELETE FROM other", "SELECT 2", "SELECT * FROM other", "COMMIT");
 
         List<CommittedEntry> log = leader.log.entries();
         List<String> logged = new ArrayList<>();
