@@ -67,8 +67,17 @@ final class ClientService implements AutoCloseable {
     }
 
     String execute(int pod, String sql) throws IOException {
+        return execute(pod, sql, TIMEOUT);
+    }
+
+    /** Whether a pod takes a write soon. After addresses have changed, a request may be lost without an error. */
+    boolean takesWrite(int pod) throws IOException {
+        return execute(pod, "DELETE FROM t WHERE id = 0", Duration.ofSeconds(5)).startsWith("200");
+    }
+
+    private String execute(int pod, String sql, Duration timeout) throws IOException {
         HttpRequest request = request(pod, "/db/execute?timeout=20s")
-                .timeout(TIMEOUT)
+                .timeout(timeout)
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString("[\"" + sql + "\"]"))
                 .build();

@@ -95,10 +95,7 @@ class KubernetesIT {
             network.unname(pod);
             network.move(pod, network.free());
             int other = (pod + 1) % PODS;
-            until(
-                    "the others go on",
-                    SECONDS,
-                    () -> service.execute(other, "DELETE FROM t WHERE id = 0").startsWith("200"));
+            until("the others go on", SECONDS, () -> service.takesWrite(other));
             network.name(pod);
 
             print("from its name to the next write", untilAllWrite());
@@ -213,7 +210,7 @@ class KubernetesIT {
     private static long untilAllWrite() {
         return until("each node takes writes", SECONDS, () -> {
             for (int pod = 0; pod < PODS; pod++) {
-                if (!service.execute(pod, "DELETE FROM t WHERE id = 0").startsWith("200")) {
+                if (!service.takesWrite(pod)) {
                     return false;
                 }
             }
