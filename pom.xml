@@ -24,6 +24,8 @@
   <modules>
     <module>src/testing</module>
     <module>src/raft</module>
+    <module>src/node</module>
+    <module>src/sqlite</module>
     <module>src/core</module>
     <module>src/jdbc</module>
     <module>src/server</module>

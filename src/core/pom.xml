@@ -12,66 +12,25 @@
 
   <artifactId>lightraft-core</artifactId>
   <name>Lightraft Core</name>
-  <description>A Lightraft node: replication, SQL, backups and the ports. Not a public API</description>
+  <description>A Lightraft node: sessions, transactions, backups and the ports. Not a public API</description>
 
   <properties>
     <module.name>io.lightraft.core</module.name>
     <!-- These test through real sockets, or simulate whole clusters. -->
     <integration.tests>**/server/http/*Tests.java,**/server/tcp/*Tests.java,**/server/changes/*Tests.java,
-      **/node/transport/*Tests.java,**/backup/store/**/*Tests.java,**/common/tls/*Tests.java,
-      **/common/tomcat/*Tests.java,**/*SimulationTests.java</integration.tests>
+      **/backup/store/**/*Tests.java</integration.tests>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.lightraft</groupId>
-      <artifactId>lightraft-raft</artifactId>
+      <artifactId>lightraft-sqlite</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <!-- The container that wires the node, its lifecycle and its logging. -->
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter</artifactId>
-    </dependency>
-    <!-- JdbcTemplate, through which committed commands reach SQLite. -->
-    <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-jdbc</artifactId>
-    </dependency>
-    <!-- SQLite itself, with user-defined functions (which the replicated determinism rests on). -->
-    <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-    </dependency>
-    <!-- The HTTP ports. Not Spring Boot's module, which would turn the starter's users into web applications. -->
-    <dependency>
-      <groupId>org.apache.tomcat.embed</groupId>
-      <artifactId>tomcat-embed-core</artifactId>
-      <exclusions>
-        <exclusion><groupId>org.apache.tomcat</groupId><artifactId>tomcat-annotations-api</artifactId></exclusion>
-      </exclusions>
     </dependency>
     <!-- Request handlers and HTTP constants. -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-web</artifactId>
-    </dependency>
-    <!-- The HTTP client; "okhttp" without -jvm is an empty jar for Maven. -->
-    <dependency>
-      <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>okhttp-jvm</artifactId>
-      <version>${okhttp.version}</version>
-    </dependency>
-    <!-- Makes the certificates that identify nodes with a shared secret to each other. -->
-    <dependency>
-      <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>okhttp-tls</artifactId>
-      <version>${okhttp.version}</version>
-    </dependency>
-    <!-- JSON, between nodes and for clients. -->
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
     </dependency>
     <!-- Percentiles of write latency. Micrometer uses it too, but the starter doesn't bring Micrometer. -->
     <dependency>
@@ -85,20 +44,10 @@
       <artifactId>fastcsv</artifactId>
       <version>${fastcsv.version}</version>
     </dependency>
-    <!-- REGEXP in linear time, with its own Unicode tables, so that every JDK gives the same result. -->
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-      <version>${re2j.version}</version>
-    </dependency>
     <!-- Password hashing. -->
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-crypto</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
     </dependency>
 
     <!-- Backups to S3; sts for roles. The server has these; the starter doesn't bring them. -->
@@ -145,6 +94,20 @@
     <dependency>
       <groupId>io.lightraft</groupId>
       <artifactId>lightraft-testing</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-node</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-sqlite</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

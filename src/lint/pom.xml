@@ -62,6 +62,8 @@
               <skip>${lint.skip}</skip>
               <compileSourceRoots>
                 <root>${root}/src/raft/main/java</root>
+                <root>${root}/src/node/main/java</root>
+                <root>${root}/src/sqlite/main/java</root>
                 <root>${root}/src/core/main/java</root>
                 <root>${root}/src/server/main/java</root>
                 <root>${root}/src/jdbc/main/java</root>

@@ -81,7 +81,7 @@ class DocumentationTests {
     }
 
     private static boolean isInMainSources(String name) {
-        return Stream.of("raft", "core", "server", "jdbc", "starter")
+        return Stream.of("raft", "node", "sqlite", "core", "server", "jdbc", "starter")
                 .map(module -> "src/" + module + "/main/java/io/lightraft/" + name.replace('.', '/'))
                 .anyMatch(path -> Files.isDirectory(Path.of(path)) || Files.exists(Path.of(path + ".java")));
     }

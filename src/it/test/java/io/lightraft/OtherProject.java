@@ -27,6 +27,8 @@ public final class OtherProject {
         this.folder = folder;
         repository = repositoryWithoutThis();
         install("lightraft-raft");
+        install("lightraft-node");
+        install("lightraft-sqlite");
         install("lightraft-core");
         install("lightraft-jdbc");
         version = install("lightraft-spring-boot-starter");

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * Golden files with the bytes of each format, as they were when the format got its version number. They are in {@code
- * src/core/test/resources/formats}; each line has a name, a space, and text or hexadecimal digits. A change to a format
+ * src/testing/test/resources/formats}; each line has a name, a space, and text or hexadecimal digits. A change to a format
  * shows up here and needs a new version number, unless the format was never released.
  */
 public final class Golden {
@@ -31,7 +31,7 @@ public final class Golden {
 
     public static Golden of(String file) {
         try (InputStream in = Golden.class.getResourceAsStream("/formats/" + file)) {
-            assertThat(in).as("src/core/test/resources/formats/%s", file).isNotNull();
+            assertThat(in).as("src/testing/test/resources/formats/%s", file).isNotNull();
             return new Golden(file, new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -44,7 +44,7 @@ public final class Golden {
         now.forEach((name, value) -> text.append(name).append(' ').append(value).append('\n'));
         assertThat(now)
                 .as(
-                        "the formats of this release, to be compared with src/core/test/resources/formats/%s:%n%s",
+                        "the formats of this release, to be compared with src/testing/test/resources/formats/%s:%n%s",
                         file, text)
                 .isEqualTo(kept);
     }
@@ -60,7 +60,7 @@ public final class Golden {
     public String text(String name) {
         String value = kept.get(name);
         if (value == null) {
-            throw new AssertionError(name + " is not in src/core/test/resources/formats/" + file);
+            throw new AssertionError(name + " is not in src/testing/test/resources/formats/" + file);
         }
         return value;
     }

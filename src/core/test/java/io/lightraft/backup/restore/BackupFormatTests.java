@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Reads a backup made by an earlier release. It is in {@code src/core/test/resources/formats/backup-1}, with its key beside
+ * Reads a backup made by an earlier release. It is in {@code src/testing/test/resources/formats/backup-1}, with its key beside
  * it. {@link #main} wrote it. A newer format gets a folder of its own.
  */
 class BackupFormatTests {
 
-    private static final Path KEPT = Path.of("src/core/test/resources/formats/backup-1");
+    private static final Path KEPT = Path.of("src/testing/test/resources/formats/backup-1");
 
     @TempDir
     Path directory;

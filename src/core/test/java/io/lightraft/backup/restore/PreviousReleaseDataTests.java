@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class PreviousReleaseDataTests {
 
-    private static final Path KEPT = Path.of("src/core/test/resources/formats/rules-5");
+    private static final Path KEPT = Path.of("src/testing/test/resources/formats/rules-5");
     private static final List<List<Object>> SEATS = List.of(List.of(2L, 7L, "Taken"), List.of(3L, 9L, "ü€"));
 
     @TempDir

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.backup.store.api.PlaceSettings;
+import io.lightraft.common.NodeId;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -22,7 +23,7 @@ class WithoutSdkTests {
     @ParameterizedTest
     @ValueSource(strings = {"open", "openLate"})
     void foldersWorkAndS3NamesTheDependencies(String method, @TempDir Path directory) throws Exception {
-        URL[] classPath = Stream.of(Places.class, HttpUrl.class, Buffer.class, Unit.class)
+        URL[] classPath = Stream.of(NodeId.class, Places.class, HttpUrl.class, Buffer.class, Unit.class)
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                 .toArray(URL[]::new);
         try (URLClassLoader loader = new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {

@@ -38,7 +38,7 @@ class SimulationTests {
 
     @Test
     void seedsThatOnceFailedStillPass() throws IOException {
-        for (String line : Files.readAllLines(Path.of("src/core/test/resources/simulation", "failed-seeds.txt"))) {
+        for (String line : Files.readAllLines(Path.of("src/node/test/resources/simulation", "failed-seeds.txt"))) {
             if (!line.isBlank() && !line.startsWith("#")) {
                 Simulation.episode(Long.parseLong(line.strip().split(" ")[0]));
             }
