@@ -1,4 +1,4 @@
-# docs/kubernetes.md explains these values.
+# docs/kubernetes.md has examples. An unknown key is an error.
 
 # Built from the distribution's Dockerfile, and pushed to your registry.
 image: lightraft:1
@@ -30,6 +30,7 @@ storage:
 resources:
   requests: {cpu: 250m, memory: 1Gi}
   limits: {memory: 1Gi}
+# SQLite and the file cache need the other half of the memory.
 javaOptions: -XX:MaxRAMPercentage=50
 
 # Existing Secrets with the keys tls.crt, tls.key and ca.crt.

@@ -7,6 +7,7 @@ metadata:
   labels: {app: {{ $name }}}
 spec:
   clusterIP: None
+  # The nodes have to find each other before any of them is ready.
   publishNotReadyAddresses: true
   selector: {app: {{ $name }}}
   ports:

@@ -9,9 +9,11 @@ metadata:
 spec:
   serviceName: {{ $name }}
   replicas: {{ include "lightraft.pods" . }}
+  # Starts all pods at once, because the first one waits for the others.
   podManagementPolicy: Parallel
   # A RollingUpdate would delete a pod while another is down. helm/lightraft/roll.sh replaces the pods instead.
   updateStrategy: {type: OnDelete, rollingUpdate: null}
+  # Pauses an update until all machines route to the new pod, and a node with an empty volume votes again.
   minReadySeconds: 5
   selector:
     matchLabels: {app: {{ $name }}}
@@ -49,6 +51,7 @@ spec:
             - {name: http, containerPort: 4001}
             - {name: nc, containerPort: 6453}
             - {name: rpc, containerPort: 56453}
+          # Allows ten minutes, in case the disk is slow.
           startupProbe:
             httpGet: {path: '/readyz?noleader', port: http, scheme: {{ $scheme }}}
             periodSeconds: 2
@@ -58,12 +61,15 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 2
+          # Doesn't need a leader: a restart would not bring back a majority.
           livenessProbe:
             httpGet: {path: '/readyz?noleader', port: http, scheme: {{ $scheme }}}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           lifecycle:
+            # Keeps serving until no machine sends new clients here; otherwise an update would refuse some writes.
+            # The node then hands over its leadership, and stops within 8 s.
             preStop:
               exec: {command: [sleep, "5"]}
       volumes:
