@@ -69,10 +69,15 @@ public final class Commands {
     public static int run(
             PrintStream out, PrintStream errors, UnaryOperator<@Nullable String> properties, String... arguments) {
         List<String> words = List.of(arguments);
-        Subcommand command = isSqlWithoutOptions(words)
+        Subcommand command = parse(words, errors);
+        return command == null ? ExitCode.FAILED : command.execute(words, out, errors, properties);
+    }
+
+    /** Returns the command with its options set, or prints the mistake and returns null. */
+    static @Nullable Subcommand parse(List<String> words, PrintStream errors) {
+        return isSqlWithoutOptions(words)
                 ? new SqlCommand(words.subList(1, words.size()))
                 : Parser.parse(words, errors);
-        return command == null ? ExitCode.FAILED : command.execute(words, out, errors, properties);
     }
 
     /** Then there is nothing to parse, and loading picocli would double the time that a statement takes. */
@@ -81,9 +86,10 @@ public final class Commands {
     }
 
     /** A class of its own, because the JVM loads the exceptions that a class catches. */
-    private static final class Parser {
+    static final class Parser {
 
-        /** Returns the command with its options set, or prints the mistake and returns null. */
+        private Parser() {}
+
         static @Nullable Subcommand parse(List<String> words, PrintStream errors) {
             try {
                 return parser(words.get(0))

@@ -7,6 +7,9 @@ import io.lightraft.Lightraft;
 import io.lightraft.TestOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +29,42 @@ class CommandsTests {
         assertThat(output.getOut()).startsWith("Usage: lightraft " + command + " ");
         assertThat(output.getErr()).isEmpty();
         assertThat(Commands.help("-h")).contains("--node.index=N", "  " + command + " ");
+    }
+
+    /** Compares every field, so that an option whose default only picocli knows fails here. */
+    @Test
+    void sqlWithoutOptionsIsTheCommandThatPicocliWouldMake() {
+        List<String> words = List.of(
+                "http://ann@host:4001",
+                "SELECT 1 -- a",
+                "",
+                " ",
+                "@file",
+                "\"quoted\"",
+                "'a'",
+                "a,b",
+                "a=b",
+                "${user.name}",
+                ".mode csv",
+                "sql",
+                "backup",
+                "help",
+                "null",
+                "さくら");
+        List<List<String>> lines = new ArrayList<>(List.of(List.of("sql")));
+        for (String word : words) {
+            lines.add(List.of("sql", word));
+            lines.add(List.of("sql", "localhost:4001", word, word));
+        }
+
+        for (List<String> line : lines) {
+            assertThat(Commands.parse(line, System.err))
+                    .as("%s", line)
+                    .isNotNull()
+                    .usingRecursiveComparison()
+                    .ignoringFieldsOfTypes(PrintStream.class, UnaryOperator.class)
+                    .isEqualTo(Commands.Parser.parse(line, System.err));
+        }
     }
 
     @Test

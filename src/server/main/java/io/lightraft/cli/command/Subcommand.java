@@ -13,10 +13,9 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** A command such as {@code backup}. Picocli sets its annotated fields from the arguments; then it runs once. */
 @Command(abbreviateSynopsis = true, usageHelpWidth = 120, descriptionHeading = "%n", optionListHeading = "%nOptions:%n")
@@ -27,10 +26,6 @@ public abstract class Subcommand {
     protected PrintStream out = System.out;
     protected PrintStream errors = System.err;
     private UnaryOperator<@Nullable String> properties = name -> null;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Option(names = "--lightraft.config", paramLabel = "FILE", description = "Use FILE instead of ./lightraft.toml.")
     private @Nullable String config;
@@ -70,10 +65,11 @@ public abstract class Subcommand {
         return getClass().getAnnotation(Command.class).name();
     }
 
-    /** Returns an error about wrong arguments, followed by the command's help. Only for what picocli has parsed. */
+    /** Returns an error about wrong arguments, followed by the command's help.  */
     protected final StartupException usageError(String message) {
-        return new StartupException(
-                message + "\n" + spec.commandLine().getUsageMessage().stripTrailing());
+        String help =
+                new CommandLine(this).setCommandName("lightraft " + name()).getUsageMessage();
+        return new StartupException(message + "\n" + help.stripTrailing());
     }
 
     /** Returns the options that a node would start with, given these arguments and {@code --lightraft.config}. */
