@@ -360,7 +360,7 @@ class ArchitectureTests {
                         ROOT + "backup.store..",
                         ROOT + "server..",
                         ROOT + "app",
-                        ROOT + "cli..")
+                        ROOT + "cli.changes") // for webhooks. Commands call nodes with the driver's client
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("okhttp3..", "okio..", "kotlin..")

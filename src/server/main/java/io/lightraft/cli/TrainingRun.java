@@ -4,11 +4,13 @@ import io.lightraft.app.Launcher;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.command.Subcommand;
-import io.lightraft.common.HttpClients;
+import io.lightraft.cli.remote.Transfers;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.ClusterAddress;
 import io.lightraft.jdbc.hrana.HranaStream;
+import io.lightraft.jdbc.hrana.NodeResponse;
 import io.lightraft.jdbc.hrana.ReplyReader;
+import io.lightraft.jdbc.hrana.SingleNodeStream;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.node.api.Deadline;
 import java.io.IOException;
@@ -17,20 +19,14 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import okhttp3.ConnectionPool;
-import okhttp3.ConnectionSpec;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
 import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
@@ -66,10 +62,6 @@ public final class TrainingRun extends Subcommand {
         }
         Path directory = Files.createTempDirectory("lightraft-train-");
         Launcher launcher = new Launcher(errors);
-        OkHttpClient http = HttpClients.builder(Duration.ZERO)
-                .connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
-                .connectionPool(new ConnectionPool(CLIENTS, 1, TimeUnit.MINUTES))
-                .build();
         try {
             List<Integer> ports = freePorts(3 * NODES);
             Path file = Files.writeString(directory.resolve("lightraft.toml"), toml(directory, ports));
@@ -81,8 +73,10 @@ public final class TrainingRun extends Subcommand {
             }
             String[] urls = {"http://127.0.0.1:" + ports.get(2), "http://127.0.0.1:" + ports.get(5)};
             for (String url : urls) {
-                send(http, url + "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
-                send(http, url + "/actuator/health", "");
+                try (Transfers http = connect(url)) {
+                    send(http, "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
+                    send(http, "/actuator/health", "");
+                }
             }
             // The shell starts from the same archive, and has these loggers.
             new NOP_FallbackServiceProvider().getLoggerFactory().getLogger("shell");
@@ -91,7 +85,7 @@ public final class TrainingRun extends Subcommand {
             Deadline end = Deadline.in(Duration.ofSeconds(Math.max(0, Long.parseLong(seconds))));
             IntStream.range(0, CLIENTS)
                     .mapToObj(client -> CompletableFuture.runAsync(
-                            () -> use(http, urls[client % NODES], end), task -> new Thread(task).start()))
+                            () -> use(urls[client % NODES], end), task -> new Thread(task).start()))
                     .toList()
                     .forEach(CompletableFuture::join);
             importFile(file);
@@ -110,14 +104,12 @@ public final class TrainingRun extends Subcommand {
     }
 
     /** Sends typical application requests until the time is up. */
-    private static void use(OkHttpClient http, String url, Deadline end) {
-        ClusterAddress.Host host =
-                new ClusterAddress.Host("127.0.0.1", URI.create(url).getPort());
-        try (HranaStream stream =
-                HranaStream.to(new ClusterAddress(List.of(host), null, null, CONNECT_MILLIS, null), "linearizable")) {
+    private static void use(String url, Deadline end) {
+        try (Transfers http = connect(url);
+                HranaStream stream = HranaStream.to(address(url), "linearizable")) {
             do {
-                send(http, url + "/db/execute", "[[\"INSERT INTO t(b) VALUES(?)\", \"x\"]]");
-                send(http, url + "/db/query?level=linearizable", "[[\"SELECT * FROM t WHERE a = ?\", 1]]");
+                send(http, "/db/execute", "[[\"INSERT INTO t(b) VALUES(?)\", \"x\"]]");
+                send(http, "/db/query?level=linearizable", "[[\"SELECT * FROM t WHERE a = ?\", 1]]");
                 for (String mode : TRANSACTION_MODES) {
                     transaction(stream, mode);
                 }
@@ -171,17 +163,21 @@ public final class TrainingRun extends Subcommand {
         }
     }
 
-    /** Sends a POST with this body, or a GET if the body is empty, and returns the response. */
-    private static String send(OkHttpClient http, String url, String body) throws IOException {
-        Request.Builder request = new Request.Builder().url(url);
-        if (!body.isEmpty()) {
-            request.post(RequestBody.create(body, null));
-        }
-        try (Response response = http.newCall(request.build()).execute()) {
-            if (!response.isSuccessful()) {
-                throw new IOException(url + " returned status " + response.code());
-            }
-            return response.body().string();
+    private static ClusterAddress address(String url) {
+        ClusterAddress.Host host =
+                new ClusterAddress.Host("127.0.0.1", URI.create(url).getPort());
+        return new ClusterAddress(List.of(host), null, null, CONNECT_MILLIS, null);
+    }
+
+    private static Transfers connect(String url) {
+        return new Transfers(new SingleNodeStream(address(url)), () -> new Call(io.lightraft.jdbc.hrana.Deadline.NONE));
+    }
+
+    /** Sends a POST with this body, or a GET if the body is empty, and checks that it succeeds. */
+    private static void send(Transfers node, String path, String body) throws IOException {
+        try (NodeResponse response =
+                body.isEmpty() ? node.download(path) : node.upload(path, body.getBytes(StandardCharsets.UTF_8))) {
+            Transfers.body(response).readAllBytes();
         }
     }
 }

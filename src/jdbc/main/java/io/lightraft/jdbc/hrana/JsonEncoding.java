@@ -132,7 +132,7 @@ final class JsonEncoding implements Encoding {
 
     /** Returns the body of the answer, or throws the node's refusal. */
     private InputStream post(String path, String headers, JsonWriter json, Call call) throws IOException {
-        HttpAnswer answer = socket.post(path + options(call), headers, json.bytes(), call.answerDeadline());
+        NodeResponse answer = socket.post(path + options(call), headers, json.bytes(), call.answerDeadline());
         if (!answer.isOk()) {
             throw refusal(answer.status(), answer.text());
         }
@@ -163,7 +163,7 @@ final class JsonEncoding implements Encoding {
 
     /** Sends a GET and returns the node's refusal, unless it answers OK. */
     private Optional<IOException> get(String path, Call call) throws IOException {
-        HttpAnswer answer = socket.get(path, call.answerDeadline());
+        NodeResponse answer = socket.get(path, call.answerDeadline());
         String text = answer.text();
         return answer.isOk() ? Optional.empty() : Optional.of(refusal(answer.status(), text));
     }

@@ -147,7 +147,7 @@ final class LeaderFinder {
         NodeSocket socket = NodeSocket.connect(node, cluster, deadline);
         boolean leads = false;
         try {
-            HttpAnswer answer = socket.get("/readyz", deadline);
+            NodeResponse answer = socket.get("/readyz", deadline);
             answer.text();
             leads = answer.isOk() && answer.fromLeader();
             return leads ? socket : null;

@@ -4,18 +4,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.lightraft.jdbc.hrana.NodeException.Reason;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.StandardSocketOptions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -39,16 +37,16 @@ final class NodeSocket implements Closeable {
     /**
      * How often to probe a node while waiting for its answer. A machine that loses power doesn't close its connections.
      */
-    private static final int POLL_MILLIS = 10_000;
+    static final int POLL_MILLIS = 10_000;
 
     /** How often a request that waits for its answer asks whether to give up. */
     private static final int CHECK_MILLIS = 500;
 
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int BUFFER_BYTES = 16 << 10;
-    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] [0-9]{3}");
 
     final InetSocketAddress node;
+    private final Proxy proxy;
     private final ClusterAddress cluster;
     private final Socket socket;
 
@@ -60,6 +58,9 @@ final class NodeSocket implements Closeable {
     private final PatientInput patient;
     private final LineInput in;
 
+    /** What comes before the path in a request line; empty unless a proxy forwards the request. */
+    private final String origin;
+
     /** The end of the request line, and the headers that all requests have. */
     private final String commonHead;
 
@@ -67,31 +68,42 @@ final class NodeSocket implements Closeable {
     private long usedNanos = System.nanoTime();
     private boolean answered = true;
     private boolean upgraded;
+    private long maxSilenceMillis;
 
     /** Whether to stop waiting for the response that has not begun yet. Null to wait as long as the node is alive. */
     private @Nullable BooleanSupplier giveUp;
 
-    private NodeSocket(InetSocketAddress node, ClusterAddress cluster, Socket socket, Socket raw) throws IOException {
+    private NodeSocket(InetSocketAddress node, Proxy proxy, ClusterAddress cluster, Socket socket, Socket raw)
+            throws IOException {
         this.node = node;
+        this.proxy = proxy;
         this.cluster = cluster;
         this.socket = socket;
         this.raw = raw;
         patient = new PatientInput(socket.getInputStream());
         in = new LineInput(patient, BUFFER_BYTES);
-        commonHead = " HTTP/1.1\r\nHost: " + new ClusterAddress.Host(node.getHostString(), node.getPort())
-                + "\r\nLightraft-Client: jdbc\r\n"
+        ClusterAddress.Host host = new ClusterAddress.Host(node.getHostString(), node.getPort());
+        origin = forwardsRequests(proxy, cluster) ? "http://" + host : "";
+        commonHead = " HTTP/1.1\r\nHost: " + host + "\r\nLightraft-Client: jdbc\r\n"
                 + (cluster.authorization() == null ? "" : "Authorization: " + cluster.authorization() + "\r\n");
     }
 
     static NodeSocket connect(InetSocketAddress node, ClusterAddress cluster, Deadline deadline) throws IOException {
-        Socket socket = new Socket();
+        return connect(node, Proxy.NO_PROXY, cluster, deadline);
+    }
+
+    /** Connects through a proxy, which also resolves the node's name. */
+    static NodeSocket connect(InetSocketAddress node, Proxy proxy, ClusterAddress cluster, Deadline deadline)
+            throws IOException {
+        boolean forwarded = forwardsRequests(proxy, cluster);
+        Socket socket = forwarded || proxy.type() == Proxy.Type.DIRECT ? new Socket() : new Socket(proxy);
         try {
-            socket.setTcpNoDelay(true);
-            socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
             int millis = (int) Math.max(1, Math.min(cluster.connectMillis(), deadline.remainingMillis()));
-            socket.connect(node, millis);
+            socket.setSoTimeout(millis); // for the handshakes
+            socket.connect(forwarded ? resolve(proxy) : node, millis);
+            socket.setTcpNoDelay(true);
+            socket.setKeepAlive(true);
             if (cluster.tls() != null) {
-                socket.setSoTimeout(millis);
                 SSLSocket encrypted =
                         (SSLSocket) cluster.tls().createSocket(socket, node.getHostString(), node.getPort(), true);
                 SSLParameters parameters = encrypted.getSSLParameters();
@@ -99,13 +111,23 @@ final class NodeSocket implements Closeable {
                         "HTTPS"); // check the host name too, not just the signature
                 encrypted.setSSLParameters(parameters);
                 greet(encrypted);
-                return new NodeSocket(node, cluster, encrypted, socket);
+                return new NodeSocket(node, proxy, cluster, encrypted, socket);
             }
-            return new NodeSocket(node, cluster, socket, socket);
+            return new NodeSocket(node, proxy, cluster, socket, socket);
         } catch (IOException | RuntimeException e) {
             socket.close();
             throw e;
         }
+    }
+
+    /** An HTTP proxy gets plain requests with their whole URL. Many allow a tunnel only for TLS. */
+    private static boolean forwardsRequests(Proxy proxy, ClusterAddress cluster) {
+        return proxy.type() == Proxy.Type.HTTP && cluster.tls() == null;
+    }
+
+    private static InetSocketAddress resolve(Proxy proxy) {
+        InetSocketAddress address = (InetSocketAddress) proxy.address();
+        return new InetSocketAddress(address.getHostString(), address.getPort());
     }
 
     private static void greet(SSLSocket encrypted) throws IOException {
@@ -149,7 +171,7 @@ final class NodeSocket implements Closeable {
     /** Asks the node to switch to frames. If it declines, the socket still speaks HTTP, unless it was closed. */
     boolean upgrade(Deadline newDeadline) throws IOException {
         String headers = "Connection: Upgrade\r\nUpgrade: " + Frames.PROTOCOL + "\r\n";
-        HttpAnswer answer = exchange("GET", Frames.PATH, headers, new byte[0], newDeadline);
+        NodeResponse answer = exchange("GET", Frames.PATH, headers, new byte[0], newDeadline);
         upgraded = answer.status() == SWITCHING_PROTOCOLS;
         if (!upgraded) {
             answer.text();
@@ -171,11 +193,11 @@ final class NodeSocket implements Closeable {
         giveUp = condition;
     }
 
-    HttpAnswer get(String path, Deadline newDeadline) throws IOException {
+    NodeResponse get(String path, Deadline newDeadline) throws IOException {
         return exchange("GET", path, "", new byte[0], newDeadline);
     }
 
-    HttpAnswer post(String path, String headers, byte[] body, Deadline newDeadline) throws IOException {
+    NodeResponse post(String path, String headers, byte[] body, Deadline newDeadline) throws IOException {
         return exchange(
                 "POST",
                 path,
@@ -184,9 +206,30 @@ final class NodeSocket implements Closeable {
                 newDeadline);
     }
 
-    private HttpAnswer exchange(String method, String path, String headers, byte[] body, Deadline newDeadline)
+    /**
+     * Sends a POST whose body is a stream.
+     *
+     * @param length the length of the content, or -1 if it is not known
+     */
+    NodeResponse upload(String path, InputStream content, long length, Deadline newDeadline) throws IOException {
+        answered = false;
+        Upload upload = new Upload(this, socket.getOutputStream(), length);
+        try {
+            upload.send(head("POST", path, upload.header()), content);
+        } catch (Upload.WriteFailure e) {
+            return readRefusal(e, newDeadline, this::answer);
+        }
+        deadline = newDeadline;
+        return answer();
+    }
+
+    private String head(String method, String path, String headers) {
+        return method + " " + origin + path + commonHead + headers + "\r\n";
+    }
+
+    private NodeResponse exchange(String method, String path, String headers, byte[] body, Deadline newDeadline)
             throws IOException {
-        byte[] request = (method + " " + path + commonHead + headers + "\r\n").getBytes(ISO_8859_1);
+        byte[] request = head(method, path, headers).getBytes(ISO_8859_1);
         byte[] all = new byte[request.length + body.length];
         System.arraycopy(request, 0, all, 0, request.length);
         System.arraycopy(body, 0, all, request.length, body.length);
@@ -208,17 +251,23 @@ final class NodeSocket implements Closeable {
         try {
             write(request, length, newDeadline);
         } catch (IOException e) {
-            deadline = Deadline.in(cluster.connectMillis()).or(newDeadline);
-            try {
-                return head.read(); // the node may have refused the rest of the request and said why
-            } catch (IOException silent) {
-                throw new NodeException(Reason.NOT_SENT, "the node closed the connection: " + e.getMessage(), e);
-            }
+            return readRefusal(e, newDeadline, head);
         }
         deadline = newDeadline;
         T beginning = head.read();
         giveUp = null;
         return beginning;
+    }
+
+    /** Reads the answer after a failed write: the node may have refused the rest of the request, and said why. */
+    private <T> T readRefusal(IOException failure, Deadline newDeadline, Head<T> head) throws NodeException {
+        deadline = Deadline.in(cluster.connectMillis()).or(newDeadline);
+        try {
+            return head.read();
+        } catch (IOException silent) {
+            throw new NodeException(
+                    Reason.NOT_SENT, "the node closed the connection: " + failure.getMessage(), failure);
+        }
     }
 
     /** Records that the answer has been read to its end, so that the socket is free for the next request. */
@@ -256,34 +305,13 @@ final class NodeSocket implements Closeable {
         }
     }
 
-    private HttpAnswer answer() throws IOException {
-        String status = in.line();
-        if (!STATUS_LINE.matcher(status).lookingAt()) {
-            throw new IOException(node + " did not send an HTTP response. " + Advice.PORT);
-        }
-        boolean chunked = false;
-        boolean closes = status.startsWith("HTTP/1.0");
-        boolean fromLeader = false;
-        long length = -1;
-        for (String line = in.line(); !line.isEmpty(); line = in.line()) {
-            int colon = line.indexOf(':');
-            String name = colon < 0 ? "" : line.substring(0, colon).trim();
-            String value = line.substring(colon + 1).trim();
-            if (name.equalsIgnoreCase("Content-Length")) {
-                length = Long.parseLong(value);
-            } else if (name.equalsIgnoreCase("Transfer-Encoding")) {
-                chunked = value.equalsIgnoreCase("chunked");
-            } else if (name.equalsIgnoreCase("Connection")) {
-                closes = value.equalsIgnoreCase("close");
-            } else if (name.equalsIgnoreCase("Lightraft-Leader")) {
-                fromLeader = value.equals("true");
-            }
-        }
-        return new HttpAnswer(
-                Integer.parseInt(status.substring(9, 12)),
-                fromLeader,
-                new Body(
-                        chunked, chunked ? 0 : length < 0 ? Long.MAX_VALUE : length, closes || !chunked && length < 0));
+    private NodeResponse answer() throws IOException {
+        return NodeResponse.read(in, this);
+    }
+
+    /** Makes reading fail when the node sends nothing for this long, even if it is alive. 0 means no limit. */
+    void limitSilence(long millis) {
+        maxSilenceMillis = millis;
     }
 
     /** Sets a new deadline for the rest of the answer. */
@@ -296,8 +324,9 @@ final class NodeSocket implements Closeable {
         hangUp(raw);
     }
 
-    private void probe() throws IOException {
-        try (NodeSocket other = connect(node, cluster, Deadline.NONE)) {
+    /** Checks on a second connection that the node is alive. */
+    void probe() throws IOException {
+        try (NodeSocket other = connect(node, proxy, cluster, Deadline.NONE)) {
             other.get("/readyz?noleader", Deadline.in(Math.min(cluster.connectMillis(), POLL_MILLIS)))
                     .text();
         } catch (IOException e) {
@@ -327,7 +356,8 @@ final class NodeSocket implements Closeable {
                 try {
                     return raw.read(bytes, offset, length);
                 } catch (SocketTimeoutException e) {
-                    if (deadline.hasPassed()) {
+                    boolean silentTooLong = maxSilenceMillis > 0 && (long) checks * CHECK_MILLIS >= maxSilenceMillis;
+                    if (deadline.hasPassed() || silentTooLong) {
                         throw e;
                     } else if (giveUp != null && giveUp.getAsBoolean()) {
                         throw new IOException(node + " is not responding, and another node has become the leader", e);
@@ -335,76 +365,6 @@ final class NodeSocket implements Closeable {
                         probe();
                     }
                 }
-            }
-        }
-    }
-
-    /** The body of a response. Once it is read, the socket is free for the next request. */
-    private final class Body extends InputStream {
-
-        private final boolean chunked;
-        private final boolean last;
-        private long left;
-        private boolean done;
-
-        /**
-         * Creates a stream for the body.
-         *
-         * @param last whether the node closes the connection after this body
-         */
-        Body(boolean chunked, long length, boolean last) {
-            this.chunked = chunked;
-            this.last = last;
-            left = length;
-            if (!chunked && length == 0) {
-                markDone();
-            }
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            if (!done && left == 0) {
-                nextChunk();
-            }
-            if (done) {
-                return -1;
-            }
-            int count = in.read(bytes, offset, (int) Math.min(length, left));
-            if (count < 0 && !chunked && left > Integer.MAX_VALUE) {
-                markDone(); // a body without a length ends when the node hangs up
-                return -1;
-            } else if (count < 0) {
-                throw new EOFException("the node closed the connection before the end of its response");
-            }
-            left -= count;
-            if (left == 0 && !chunked) {
-                markDone();
-            }
-            return count;
-        }
-
-        private void nextChunk() throws IOException {
-            String size = in.line();
-            left = Long.parseLong((size.isEmpty() ? in.line() : size).split(";")[0].strip(), 16);
-            if (left == 0) {
-                while (!in.line().isEmpty()) {
-                    // trailers
-                }
-                markDone();
-            }
-        }
-
-        private void markDone() {
-            done = true;
-            markAnswered();
-            if (last) {
-                NodeSocket.this.close();
             }
         }
     }

@@ -81,7 +81,7 @@ final class Nodes {
         NodeSocket socket = NodeSocket.connect(node, cluster, call.deadline());
         try {
             call.runsOn(socket);
-            HttpAnswer answer =
+            NodeResponse answer =
                     socket.get("/readyz", Deadline.in(cluster.connectMillis()).or(call.deadline()));
             String text = answer.text();
             if (answer.status() == SERVICE_UNAVAILABLE) {

@@ -2,8 +2,12 @@ package io.lightraft.jdbc.hrana;
 
 import io.lightraft.jdbc.hrana.NodeException.Reason;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stream on one given node, over HTTP, for a client that picks its nodes itself. It neither waits until the node is
- * ready nor moves to the leader, and its session outlasts a socket.
+ * ready nor moves to the leader, and its session outlasts a socket. Unlike the driver's own streams, it follows Java's
+ * settings for HTTP proxies.
  */
 public final class SingleNodeStream extends NetworkStream {
 
@@ -25,6 +30,7 @@ public final class SingleNodeStream extends NetworkStream {
 
     private @Nullable NodeSocket socket;
     private String readParameters = "";
+    private long maxSilenceMillis;
 
     /** @param node an address with one host */
     public SingleNodeStream(ClusterAddress node) {
@@ -64,6 +70,7 @@ public final class SingleNodeStream extends NetworkStream {
             now = connectToAnyAddress(call);
             socket = now;
         }
+        now.limitSilence(maxSilenceMillis);
         call.runsOn(now);
         return now;
     }
@@ -73,6 +80,11 @@ public final class SingleNodeStream extends NetworkStream {
         ClusterAddress.Host host = cluster.hosts().get(0);
         IOException failure = new UnknownHostException(host.name());
         try {
+            Proxy proxy = proxyFor(host);
+            if (proxy.type() != Proxy.Type.DIRECT) {
+                return NodeSocket.connect(
+                        InetSocketAddress.createUnresolved(host.name(), host.port()), proxy, cluster, call.deadline());
+            }
             for (InetAddress address : InetAddress.getAllByName(host.name())) {
                 try {
                     return NodeSocket.connect(new InetSocketAddress(address, host.port()), cluster, call.deadline());
@@ -80,16 +92,53 @@ public final class SingleNodeStream extends NetworkStream {
                     failure = failure instanceof SSLException ? failure : e;
                 }
             }
-        } catch (UnknownHostException e) {
+        } catch (IOException e) {
             failure = e;
         }
         throw new NodeException(Reason.NOT_SENT, "cannot reach " + host + ": " + Advice.on(failure), failure);
     }
 
+    private Proxy proxyFor(ClusterAddress.Host host) {
+        ProxySelector proxies = ProxySelector.getDefault();
+        String url = (cluster.tls() == null ? "http://" : "https://") + host;
+        return proxies == null
+                ? Proxy.NO_PROXY
+                : proxies.select(URI.create(url)).get(0);
+    }
+
+    /** Makes later requests fail when the node sends nothing for this long, even if it answers probes. */
+    public void limitSilence(Duration limit) {
+        maxSilenceMillis = limit.toMillis();
+    }
+
+    /** Sends a GET, and returns the response as it begins. The caller closes it before the next request. */
+    public NodeResponse download(String path, Call call) throws IOException {
+        try {
+            return socket(call).get(path, call.deadline());
+        } catch (IOException e) {
+            hangUp();
+            throw call.failure(e);
+        }
+    }
+
+    /**
+     * Like {@link #download}, for a POST. It is never sent twice.
+     *
+     * @param length the length of the content, or -1 if it is not known
+     */
+    public NodeResponse upload(String path, InputStream content, long length, Call call) throws IOException {
+        try {
+            return socket(call).upload(path, content, length, call.deadline());
+        } catch (IOException e) {
+            hangUp();
+            throw e; // it may come from the content, so the node is not to blame
+        }
+    }
+
     /** Sends a GET, whatever its path, and reads the whole answer. The session continues even if this fails. */
     public Page get(String path, Call call) throws IOException {
         try {
-            HttpAnswer answer = socket(call).get(path, call.deadline());
+            NodeResponse answer = socket(call).get(path, call.deadline());
             Page page = new Page(answer.status(), answer.body().readAllBytes());
             call.markAnswered();
             return page;

@@ -3,14 +3,11 @@ package io.lightraft.common.tls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.X509TrustManager;
 import okhttp3.OkHttpClient;
-import org.jspecify.annotations.Nullable;
 
 /**
  * TLS sockets on which Java checks the host name during the handshake, as it does for the JDBC driver. OkHttp's own
@@ -26,20 +23,7 @@ public final class HttpsSockets extends SSLSocketFactory {
 
     /** Makes a client connect as a node does. */
     public static OkHttpClient.Builder install(OkHttpClient.Builder client, Tls tls) {
-        return install(client, tls.context(), tls.trustManager());
-    }
-
-    /** Makes a client trust the authorities in a PEM file, or Java's own if the file is null. */
-    public static OkHttpClient.Builder install(OkHttpClient.Builder client, @Nullable String ca)
-            throws IOException, GeneralSecurityException {
-        return ca == null
-                ? install(client, SSLContext.getDefault(), PemFiles.trust(null))
-                : install(client, Tls.trusting(ca), PemFiles.trust(PemFiles.authorities(ca)));
-    }
-
-    private static OkHttpClient.Builder install(
-            OkHttpClient.Builder client, SSLContext context, X509TrustManager trust) {
-        return client.sslSocketFactory(new HttpsSockets(context), trust)
+        return client.sslSocketFactory(new HttpsSockets(tls.context()), tls.trustManager())
                 .hostnameVerifier((host, session) -> true); // the handshake has checked it
     }
 

@@ -77,7 +77,7 @@ public final class ChangesCommand extends RemoteCommand {
                 nodes, tables, after, consumer == null ? null : new Consumer(nodes, consumer), batch, sink, errors);
         Thread hook = new Thread(follower::stop, "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
-        try {
+        try (nodes) {
             follower.run();
         } finally {
             follower.stop();

@@ -7,10 +7,6 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import okhttp3.Call;
-import okhttp3.MediaType;
-import okhttp3.RequestBody;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,8 +17,6 @@ final class Consumer {
 
     /** How often to store a position that has only passed the changes of other tables, so that those can be trimmed. */
     private static final Duration QUIET_INTERVAL = Duration.ofMinutes(1);
-
-    private static final int RELEASE_TIMEOUT_SECONDS = 2;
 
     final String name;
 
@@ -84,9 +78,8 @@ final class Consumer {
             return;
         }
         String sql = "PRAGMA consumed='" + name + " " + from + " " + reached + "'";
-        RequestBody body = RequestBody.create(
-                JsonMapper.shared().writeValueAsBytes(List.of(sql)), MediaType.get("application/json"));
-        String error = nodes.json("/db/execute", body).at("/results/0/error").asString("");
+        byte[] body = JsonMapper.shared().writeValueAsBytes(List.of(sql));
+        String error = nodes.post("/db/execute", body).at("/results/0/error").asString("");
         if (error.contains("has moved")) {
             stored = null;
             throw new IOException("the position of " + name + " was stored already, perhaps by another process");
@@ -99,8 +92,6 @@ final class Consumer {
 
     /** Lets a process that stands by take over at once. */
     void release() throws IOException {
-        Call call = nodes.call("/db/changes?release=true" + arguments(), null);
-        call.timeout().timeout(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        call.execute().close();
+        nodes.release(arguments());
     }
 }

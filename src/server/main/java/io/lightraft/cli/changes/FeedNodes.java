@@ -3,20 +3,22 @@ package io.lightraft.cli.changes;
 import io.lightraft.cli.remote.NodeClient;
 import io.lightraft.cli.remote.NodeFinder;
 import io.lightraft.cli.remote.Transfers;
+import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.hrana.NodeResponse;
+import io.lightraft.jdbc.hrana.SingleNodeStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
-import okhttp3.Call;
-import okhttp3.RequestBody;
-import okhttp3.Response;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Requests to the node that the command reads from. It tells errors that may pass from those that end the command. */
-final class FeedNodes {
+final class FeedNodes implements AutoCloseable {
 
     /** How often a stream without changes shows that its node is alive. */
     static final Duration HEARTBEAT = Duration.ofSeconds(2);
@@ -24,23 +26,46 @@ final class FeedNodes {
     /** Less than a consumer keeps its name, so that a frozen node doesn't cost it that. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
+
     private final NodeFinder finder;
+
+    /** The feed has a connection of its own, because a position is stored while a response is being read. */
+    private SingleNodeStream feed;
+
+    private SingleNodeStream requests;
 
     FeedNodes(NodeFinder finder) {
         this.finder = finder;
+        feed = open();
+        requests = open();
     }
 
-    /** Prepares a POST with this body, or a GET if it is null. */
-    Call call(String path, @Nullable RequestBody body) throws IOException {
-        return finder.current()
-                .transfers()
-                .with(client -> client.connectTimeout(TIMEOUT).readTimeout(TIMEOUT))
-                .call(path, body);
+    private SingleNodeStream open() {
+        SingleNodeStream node = finder.current().open();
+        node.limitSilence(TIMEOUT);
+        return node;
     }
 
-    /** Runs a call, and returns its response if that is a success. */
-    static Response execute(Call call) throws IOException {
-        Response response = call.execute();
+    /** Requests a part of the feed, and returns the response if that is a success. */
+    NodeResponse read(String path, Call call) throws IOException {
+        return checked(feed.download(path, call));
+    }
+
+    JsonNode post(String path, byte[] body) throws IOException {
+        Call call = new Call(Deadline.NONE);
+        try (NodeResponse response =
+                checked(requests.upload(path, new ByteArrayInputStream(body), body.length, call))) {
+            return parse(new String(response.body().readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Gives up a consumer's name. May be called from any thread. */
+    void release(String arguments) throws IOException {
+        finder.current().get("/db/changes?release=true" + arguments, new Call(Deadline.in(RELEASE_TIMEOUT.toMillis())));
+    }
+
+    private static NodeResponse checked(NodeResponse response) throws IOException {
         try {
             Transfers.body(response);
             return response;
@@ -55,12 +80,6 @@ final class FeedNodes {
         }
         String message = Objects.toString(error.getMessage(), "");
         return Refusal.ifPermanent(error.status(), message.isEmpty() ? "HTTP " + error.status() : message);
-    }
-
-    JsonNode json(String path, @Nullable RequestBody body) throws IOException {
-        try (Response response = execute(call(path, body))) {
-            return parse(response.body().string());
-        }
     }
 
     static JsonNode parse(String json) throws IOException {
@@ -82,7 +101,16 @@ final class FeedNodes {
 
     /** Moves on to another member, if one answers. */
     void failOver(BooleanSupplier stopped) {
+        close();
         finder.failOver(stopped);
+        feed = open();
+        requests = open();
+    }
+
+    @Override
+    public void close() {
+        feed.close();
+        requests.close();
     }
 
     @Override

@@ -3,6 +3,9 @@ package io.lightraft.cli.changes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lightraft.common.Backoff;
+import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.hrana.NodeResponse;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,8 +18,6 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import okhttp3.Call;
-import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -119,18 +120,17 @@ final class Follower {
             consumer.store();
         }
         restartSnapshot();
-        Call call = nodes.call(
-                "/db/changes?wait=" + FeedNodes.HEARTBEAT.toSeconds() + "s" + filter
-                        + (consumer == null
-                                ? "&after=" + URLEncoder.encode(position, UTF_8)
-                                : "&limit=" + batchSize + consumer.arguments()),
-                null);
+        String path = "/db/changes?wait=" + FeedNodes.HEARTBEAT.toSeconds() + "s" + filter
+                + (consumer == null
+                        ? "&after=" + URLEncoder.encode(position, UTF_8)
+                        : "&limit=" + batchSize + consumer.arguments());
+        Call call = new Call(Deadline.NONE);
         running = call;
         if (isStopped()) {
             return;
         }
-        try (Response response = FeedNodes.execute(call)) {
-            read(new BufferedReader(new InputStreamReader(response.body().byteStream(), UTF_8)));
+        try (NodeResponse response = nodes.read(path, call)) {
+            read(new BufferedReader(new InputStreamReader(response.body(), UTF_8)));
         }
     }
 

@@ -1,9 +1,9 @@
 package io.lightraft.cli.remote;
 
 import io.lightraft.backup.dump.BackupFile;
+import io.lightraft.jdbc.hrana.NodeResponse;
 import java.io.IOException;
 import java.nio.file.Path;
-import okhttp3.Response;
 import picocli.CommandLine.Command;
 
 /** The command {@code backup [URL] FILE}: writes the database of a running cluster to a file. */
@@ -20,12 +20,9 @@ public final class BackupCommand extends FileCommand {
     void run(Transfers node, Path file) throws IOException {
         boolean packed = file.toString().endsWith(".gz");
         boolean text = file.toString().replaceFirst("\\.gz$", "").endsWith(".sql");
-        try (Response response =
-                node.send("/db/backup?fmt=" + (text ? "sql" : "binary") + (packed ? "&compress" : ""), null)) {
-            BackupFile.write(
-                    new TransferProgress(
-                            Transfers.body(response), response.body().contentLength(), errors),
-                    file);
+        try (NodeResponse response =
+                node.download("/db/backup?fmt=" + (text ? "sql" : "binary") + (packed ? "&compress" : ""))) {
+            BackupFile.write(new TransferProgress(Transfers.body(response), response.length(), errors), file);
         }
     }
 }

@@ -24,7 +24,10 @@ abstract class FileCommand extends RemoteCommand {
             throw usageError("Expected one file name, optionally after a URL.");
         }
         Path file = path(words.get(words.size() - 1));
-        run(connect(words.size() == 2 ? words.get(0) : null).current().transfers(), file);
+        String url = words.size() == 2 ? words.get(0) : null;
+        try (Transfers node = connect(url).current().transfers()) {
+            run(node, file);
+        }
         return ExitCode.DONE;
     }
 }

@@ -1,7 +1,10 @@
 package io.lightraft.cli.remote;
 
 import io.lightraft.backup.dump.DatabaseSnapshot;
-import io.lightraft.common.HttpClients;
+import io.lightraft.jdbc.hrana.NodeResponse;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -13,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import okhttp3.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -171,13 +173,13 @@ public final class ImportCommand extends FileCommand {
         TransferProgress content = new TransferProgress(in, bytes, progress);
         JsonNode answer;
         try (content;
-                Response response = node.send(url.toString(), HttpClients.body(content, bytes))) {
-            answer = response.code() == 200 ? lastLine(response, progress) : refusal(response);
+                NodeResponse response = node.upload(url.toString(), content, bytes)) {
+            answer = response.isOk() ? lastLine(response, progress) : refusal(response);
         } catch (IOException e) {
             if (!content.isComplete()) {
                 throw e; // a node never imports an incomplete upload
             }
-            throw new IOException(
+            throw new OutcomeUnknownException(
                     "outcome unknown: the connection was lost before the node responded. All rows were imported or"
                             + " none; check which before retrying.",
                     e);
@@ -188,10 +190,10 @@ public final class ImportCommand extends FileCommand {
         return answer;
     }
 
-    private static JsonNode refusal(Response response) {
+    private static JsonNode refusal(NodeResponse response) {
         String message = "the node runs an older release that does not support imports. Upgrade all nodes, then retry.";
         try {
-            if (response.code() != 404) {
+            if (response.status() != 404) {
                 Transfers.body(response);
             }
         } catch (IOException e) {
@@ -200,13 +202,24 @@ public final class ImportCommand extends FileCommand {
         return JsonMapper.shared().createObjectNode().put("error", message);
     }
 
+    private static JsonNode readLine(InputStream lines) throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        for (int next = lines.read(); next != '\n'; next = lines.read()) {
+            if (next < 0) {
+                throw new EOFException("the response is incomplete");
+            }
+            line.write(next);
+        }
+        return JsonMapper.shared().readTree(line.toByteArray());
+    }
+
     /** Shows the lines of progress, each over the one before, and returns the line after them. */
-    private static JsonNode lastLine(Response response, PrintStream progress) throws IOException {
+    private static JsonNode lastLine(NodeResponse response, PrintStream progress) throws IOException {
+        InputStream lines = new BufferedInputStream(response.body());
         int shown = 0;
         try {
             while (true) {
-                JsonNode line =
-                        JsonMapper.shared().readTree(response.body().source().readUtf8LineStrict());
+                JsonNode line = readLine(lines);
                 if (!line.has("progress")) {
                     return line;
                 }

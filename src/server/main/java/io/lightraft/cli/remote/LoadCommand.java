@@ -1,12 +1,11 @@
 package io.lightraft.cli.remote;
 
 import io.lightraft.backup.dump.DatabaseSnapshot;
-import io.lightraft.common.HttpClients;
+import io.lightraft.jdbc.hrana.NodeResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
-import okhttp3.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -42,7 +41,7 @@ public final class LoadCommand extends FileCommand {
     }
 
     private void load(Transfers node, Path file) throws IOException {
-        try (Response response = upload(node, file)) {
+        try (NodeResponse response = upload(node, file)) {
             JsonNode results =
                     JsonMapper.shared().readTree(Transfers.body(response)).path("results");
             JsonNode error = results.at("/0/error");
@@ -56,18 +55,17 @@ public final class LoadCommand extends FileCommand {
     }
 
     /** Sends the file. If the connection breaks after the upload, reports that the outcome is unknown. */
-    private Response upload(Transfers node, Path file) throws IOException {
+    private NodeResponse upload(Transfers node, Path file) throws IOException {
         long bytes = Files.size(file);
         TransferProgress content = new TransferProgress(Files.newInputStream(file), bytes, errors);
         try (content) {
             // A pipe has the size 0.
-            return node.send(
-                    "/db/load" + (replace ? "?replace" : ""), HttpClients.body(content, bytes == 0 ? -1 : bytes));
+            return node.upload("/db/load" + (replace ? "?replace" : ""), content, bytes == 0 ? -1 : bytes);
         } catch (IOException e) {
             if (!content.isComplete()) {
                 throw e; // a node never loads an incomplete upload
             }
-            throw new IOException(
+            throw new OutcomeUnknownException(
                     "outcome unknown: the connection was lost before the node responded. Check whether the file was"
                             + " loaded before retrying (" + e.getMessage() + ")",
                     e);

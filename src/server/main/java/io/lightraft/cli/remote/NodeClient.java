@@ -12,14 +12,18 @@ import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** A node with the login for it. Requests go through the driver's client, and files through {@link #transfers}. */
+/** A node with the login for it. All requests go through the driver's client. */
 public final class NodeClient {
 
     /** A node that can't be connected to for this long, or doesn't answer the driver's probe, counts as lost. */
     private static final int CONNECT_MILLIS = 5_000;
+
+    /** Longer, because a load keeps a node busy, and giving it up leaves its outcome unknown. */
+    private static final int TRANSFER_CONNECT_MILLIS = 10_000;
 
     private static final long PROBE_MILLIS = 3_000;
     private static final int OK = 200;
@@ -77,14 +81,23 @@ public final class NodeClient {
 
     /** Returns a connection for SQL, which connects on first use. */
     public SingleNodeStream open() {
-        ClusterAddress.Host host = new ClusterAddress.Host(address.host(), address.port());
-        return new SingleNodeStream(
-                new ClusterAddress(List.of(host), transport.tls(), authorization, CONNECT_MILLIS, null));
+        return open(CONNECT_MILLIS);
     }
 
-    /** Returns a client for requests that upload or download a stream. */
-    public Transfers transfers() throws IOException {
-        return new Transfers(transport.scheme(), address, authorization, transport.streaming());
+    private SingleNodeStream open(int connectMillis) {
+        ClusterAddress.Host host = new ClusterAddress.Host(address.host(), address.port());
+        return new SingleNodeStream(
+                new ClusterAddress(List.of(host), transport.tls(), authorization, connectMillis, null));
+    }
+
+    /** Returns a connection for uploads and downloads, which may take any time as long as the node is alive. */
+    public Transfers transfers() {
+        return transfers(() -> new Call(Deadline.NONE));
+    }
+
+    /** Like {@link #transfers()}, with calls that another thread may cancel. */
+    public Transfers transfers(Supplier<Call> calls) {
+        return new Transfers(open(TRANSFER_CONNECT_MILLIS), calls);
     }
 
     /** Returns a call for a request that a working node answers at once. */
@@ -132,14 +145,19 @@ public final class NodeClient {
         try (SingleNodeStream node = open()) {
             return node.get(path, call);
         } catch (NodeException e) {
-            if (e.reason() != NodeException.Reason.NOT_SENT) {
-                throw e;
-            }
-            if (e.getCause() instanceof SSLException refused) {
-                throw refused;
-            }
-            throw (ConnectException) new ConnectException(e.getMessage()).initCause(e.getCause());
+            throw explain(e);
         }
+    }
+
+    /** Turns a failure to connect into the exception that {@link RemoteCommand} gives advice for. */
+    static IOException explain(NodeException e) {
+        if (e.reason() != NodeException.Reason.NOT_SENT) {
+            return e;
+        }
+        if (e.getCause() instanceof SSLException refused) {
+            return refused;
+        }
+        return (ConnectException) new ConnectException(e.getMessage()).initCause(e.getCause());
     }
 
     static ErrorResponse errorResponse(int status, byte[] body) {

@@ -1,14 +1,12 @@
 package io.lightraft.cli.remote;
 
+import io.lightraft.jdbc.hrana.NodeResponse;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
-import okhttp3.MediaType;
-import okhttp3.RequestBody;
-import okhttp3.Response;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -57,11 +55,12 @@ final class ReplaceWarning {
 
     /** Returns no results if the node refuses the request: the load itself will report why. */
     private static JsonNode query(Transfers node, List<String> queries) throws IOException {
-        RequestBody body =
-                RequestBody.create(JsonMapper.shared().writeValueAsBytes(queries), MediaType.get("application/json"));
-        try (Response response = node.send("/db/query?timeout=5s", body)) {
-            return response.code() == 200
-                    ? JsonMapper.shared().readTree(response.body().bytes()).path("results")
+        try (NodeResponse response =
+                node.upload("/db/query?timeout=5s", JsonMapper.shared().writeValueAsBytes(queries))) {
+            return response.isOk()
+                    ? JsonMapper.shared()
+                            .readTree(response.body().readAllBytes())
+                            .path("results")
                     : JsonMapper.shared().missingNode();
         }
     }

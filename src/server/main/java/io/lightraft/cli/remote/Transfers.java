@@ -1,58 +1,68 @@
 package io.lightraft.cli.remote;
 
-import io.lightraft.common.HostPort;
+import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.NodeException;
+import io.lightraft.jdbc.hrana.NodeResponse;
+import io.lightraft.jdbc.hrana.SingleNodeStream;
+import java.io.ByteArrayInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.function.UnaryOperator;
-import okhttp3.Call;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
-/** Requests to one node whose bodies are streams, such as files and the change feed. The driver's client has none. */
-public final class Transfers {
+/**
+ * A connection to one node for requests whose bodies are streams, such as files and the change feed. It takes one
+ * request at a time. If one fails with a ConnectException or an SSLHandshakeException, nothing was sent.
+ */
+public final class Transfers implements Closeable {
 
-    private final String scheme;
-    private final HostPort address;
-    private final @Nullable String authorization;
-    private final OkHttpClient client;
+    private final SingleNodeStream node;
+    private final Supplier<Call> calls;
 
-    Transfers(String scheme, HostPort address, @Nullable String authorization, OkHttpClient client) {
-        this.scheme = scheme;
-        this.address = address;
-        this.authorization = authorization;
-        this.client = client;
+    /** @param calls makes the call for each request, through which another thread can cancel it */
+    public Transfers(SingleNodeStream node, Supplier<Call> calls) {
+        this.node = node;
+        this.calls = calls;
     }
 
-    /** Returns a client for the same node with other settings, such as timeouts. */
-    public Transfers with(UnaryOperator<OkHttpClient.Builder> settings) {
-        return new Transfers(
-                scheme,
-                address,
-                authorization,
-                settings.apply(client.newBuilder()).build());
+    /** Sends a GET. The path includes its query string. */
+    public NodeResponse download(String path) throws IOException {
+        return node.download(path, connect());
     }
 
-    /** Prepares a POST with this body, or a GET if it is null. The path includes its query string. */
-    public Call call(String path, @Nullable RequestBody body) {
-        Request.Builder request = new Request.Builder().url(scheme + "://" + address + path);
-        if (authorization != null) {
-            request.header("Authorization", authorization);
+    /**
+     * Sends a POST.
+     *
+     * @param length the length of the content, or -1 if it is not known
+     */
+    public NodeResponse upload(String path, InputStream content, long length) throws IOException {
+        return node.upload(path, content, length, connect());
+    }
+
+    public NodeResponse upload(String path, byte[] content) throws IOException {
+        return upload(path, new ByteArrayInputStream(content), content.length);
+    }
+
+    private Call connect() throws IOException {
+        Call call = calls.get();
+        try {
+            node.connect(false, call);
+        } catch (NodeException e) {
+            throw NodeClient.explain(e);
         }
-        return client.newCall((body == null ? request : request.post(body)).build());
-    }
-
-    public Response send(String path, @Nullable RequestBody body) throws IOException {
-        return call(path, body).execute();
+        return call;
     }
 
     /** Returns the body of a successful response. Otherwise throws the node's error message. */
-    public static InputStream body(Response response) throws IOException {
-        if (response.code() != 200) {
-            throw NodeClient.errorResponse(response.code(), response.body().bytes());
+    public static InputStream body(NodeResponse response) throws IOException {
+        if (!response.isOk()) {
+            throw NodeClient.errorResponse(response.status(), response.body().readAllBytes());
         }
-        return response.body().byteStream();
+        return response.body();
+    }
+
+    @Override
+    public void close() {
+        node.close();
     }
 }

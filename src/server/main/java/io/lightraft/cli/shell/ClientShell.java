@@ -2,6 +2,7 @@ package io.lightraft.cli.shell;
 
 import io.lightraft.app.config.FileErrors;
 import io.lightraft.cli.command.ExitCode;
+import io.lightraft.cli.remote.OutcomeUnknownException;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.shell.DotCommand;
 import io.lightraft.server.shell.QueryShell;
@@ -131,14 +132,17 @@ final class ClientShell implements ShellHost {
         } catch (StandardOutput.Failure e) {
             throw e;
         } catch (IOException | InvalidPathException e) {
-            String reason =
-                    connection.isCancelled() && !String.valueOf(e.getMessage()).startsWith("outcome unknown")
-                            ? "cancelled"
-                            : FileErrors.reason(e)
-                                    + (e instanceof InvalidPathException ? FileErrors.remedy(command.line()) : "");
-            printer.error(name + " failed: " + reason);
+            printer.error(name + " failed: " + reason(e, command));
             return true;
         }
+    }
+
+    private String reason(Exception failure, DotCommand command) {
+        if (connection.isCancelled() && !(failure instanceof OutcomeUnknownException)) {
+            return "cancelled";
+        }
+        return FileErrors.reason(failure)
+                + (failure instanceof InvalidPathException ? FileErrors.remedy(command.line()) : "");
     }
 
     private boolean run(String name, DotCommand command, ResultPrinter printer) throws IOException {

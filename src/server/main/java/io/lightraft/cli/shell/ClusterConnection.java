@@ -21,7 +21,7 @@ final class ClusterConnection {
     private static final Duration MEMBERS_TIMEOUT = Duration.ofSeconds(3);
 
     private final NodeFinder finder;
-    private volatile Runnable cancelRunning = () -> {};
+    private volatile Call running = new Call(Deadline.NONE);
     private volatile boolean cancelled;
 
     ClusterConnection(NodeFinder finder) {
@@ -40,16 +40,11 @@ final class ClusterConnection {
     /** Returns a call without a time limit, which ends with {@link #cancel}. */
     Call newCall() {
         Call call = new Call(Deadline.NONE);
-        onCancel(call::cancel);
-        return call;
-    }
-
-    /** Says how to end the request that begins now. */
-    void onCancel(Runnable action) {
-        cancelRunning = action;
+        running = call;
         if (cancelled) {
-            action.run();
+            call.cancel();
         }
+        return call;
     }
 
     /**
@@ -122,7 +117,7 @@ final class ClusterConnection {
     /** Ends the running request, and all further ones until {@link #resume}. The node then cancels their statements. */
     void cancel() {
         cancelled = true;
-        cancelRunning.run();
+        running.cancel();
     }
 
     boolean isCancelled() {

@@ -3,6 +3,7 @@ package io.lightraft.cli.shell;
 import io.lightraft.backup.dump.BackupFile;
 import io.lightraft.cli.remote.ImportCommand;
 import io.lightraft.cli.remote.Transfers;
+import io.lightraft.jdbc.hrana.NodeResponse;
 import io.lightraft.server.format.OutputMode;
 import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.sql.api.ResultSink;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
@@ -82,7 +82,8 @@ final class FileCommands {
             throw new IOException("expected one file. Usage: .backup FILE");
         }
         Path file = path(names.get(0));
-        try (Response response = node().send("/db/backup", null)) {
+        try (Transfers node = node();
+                NodeResponse response = node.download("/db/backup")) {
             BackupFile.write(Transfers.body(response), file);
         }
     }
@@ -94,7 +95,8 @@ final class FileCommands {
         String tables = patterns.isEmpty()
                 ? ""
                 : "&tables=" + URLEncoder.encode(String.join(",", tablesLike(patterns)), StandardCharsets.UTF_8);
-        try (Response response = node().send("/db/backup?fmt=sql" + tables, null)) {
+        try (Transfers node = node();
+                NodeResponse response = node.download("/db/backup?fmt=sql" + tables)) {
             new InputStreamReader(Transfers.body(response), StandardCharsets.UTF_8).transferTo(out);
         }
     }
@@ -156,7 +158,10 @@ final class FileCommands {
             parameters.putIfAbsent("delimiter", out.format().separator());
         }
         out.flush();
-        JsonNode reply = ImportCommand.send(node(), path(operands.get(0)), parameters, progress);
+        JsonNode reply;
+        try (Transfers node = node()) {
+            reply = ImportCommand.send(node, path(operands.get(0)), parameters, progress);
+        }
         for (JsonNode note : reply.path("notes")) {
             out.notice("note: " + note.asString() + "\n");
         }
@@ -169,6 +174,6 @@ final class FileCommands {
 
     private Transfers node() throws IOException {
         backend.leaveUnreachableNode();
-        return TransferWatch.transfers(connection);
+        return connection.node().transfers(connection::newCall);
     }
 }

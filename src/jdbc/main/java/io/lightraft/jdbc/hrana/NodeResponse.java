@@ -1,0 +1,97 @@
+package io.lightraft.jdbc.hrana;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A node's HTTP response. Its socket is free for the next request once the body has been read to its end. */
+public final class NodeResponse implements Closeable {
+
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] [0-9]{3}");
+    private static final int OK = 200;
+    private static final int MAX_TEXT_BYTES = 10_000;
+
+    private final int status;
+    private final Map<String, String> headers;
+    private final long length;
+    private final ResponseBody body;
+
+    private NodeResponse(int status, Map<String, String> headers, long length, ResponseBody body) {
+        this.status = status;
+        this.headers = headers;
+        this.length = length;
+        this.body = body;
+    }
+
+    /** Reads the status line and the headers. */
+    static NodeResponse read(LineInput in, NodeSocket socket) throws IOException {
+        String status = in.line();
+        if (!STATUS_LINE.matcher(status).lookingAt()) {
+            throw new IOException(socket.node + " did not send an HTTP response. " + Advice.PORT);
+        }
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String line = in.line(); !line.isEmpty(); line = in.line()) {
+            int colon = line.indexOf(':');
+            if (colon > 0) {
+                headers.put(
+                        line.substring(0, colon).trim(),
+                        line.substring(colon + 1).trim());
+            }
+        }
+        boolean chunked = "chunked".equalsIgnoreCase(headers.get("Transfer-Encoding"));
+        String declared = chunked ? null : headers.get("Content-Length");
+        long length = declared == null ? -1 : ResponseBody.parseLength(declared, 10);
+        String connection = headers.get("Connection");
+        boolean last = connection == null ? status.startsWith("HTTP/1.0") : connection.equalsIgnoreCase("close");
+        return new NodeResponse(
+                Integer.parseInt(status.substring(9, 12)),
+                headers,
+                length,
+                new ResponseBody(in, socket, chunked, length, last));
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public boolean isOk() {
+        return status == OK;
+    }
+
+    public @Nullable String header(String name) {
+        return headers.get(name);
+    }
+
+    /** Whether the node says that it leads, which it does only at {@code /readyz}. */
+    boolean fromLeader() {
+        return "true".equals(header("Lightraft-Leader"));
+    }
+
+    /** Returns the length of the body, or -1 if it is not known in advance. */
+    public long length() {
+        return length;
+    }
+
+    /** Returns the body, which is streamed from the socket. Reading it fails if it breaks off. */
+    public InputStream body() {
+        return body;
+    }
+
+    /** Returns the beginning of the body as text, and discards the rest. */
+    String text() throws IOException {
+        String text = new String(body.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
+        body.skip(Long.MAX_VALUE);
+        return text;
+    }
+
+    /** Closes the socket if some of the body is unread, which makes the node stop. */
+    @Override
+    public void close() {
+        body.abandon();
+    }
+}

@@ -1,0 +1,111 @@
+package io.lightraft.jdbc.hrana;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends a request whose body is a stream. A write to a socket has no timeout, and an upload may take any time. So a
+ * second thread probes the node while nothing moves, and closes the socket if the node is gone.
+ */
+final class Upload {
+
+    /** The socket has failed, as opposed to the content's source. */
+    static final class WriteFailure extends IOException {
+
+        WriteFailure(IOException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
+    private static final int CHUNK_BYTES = 64 << 10;
+    private static final int FRAMING_BYTES = 16;
+
+    private final NodeSocket socket;
+    private final OutputStream out;
+    private final long length;
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile long movedNanos = System.nanoTime();
+
+    /** @param length the length of the content, or -1 to send it in chunks */
+    Upload(NodeSocket socket, OutputStream out, long length) {
+        this.socket = socket;
+        this.out = new BufferedOutputStream(out, CHUNK_BYTES + FRAMING_BYTES);
+        this.length = length;
+    }
+
+    /** Returns the header line that says where the body ends. */
+    String header() {
+        return length < 0 ? "Transfer-Encoding: chunked\r\n" : "Content-Length: " + length + "\r\n";
+    }
+
+    /** Sends the request. If this fails, the node has not got all of it. */
+    void send(String head, InputStream content) throws IOException {
+        Thread watch = new Thread(this::watch, "lightraft-upload-watch");
+        watch.setDaemon(true);
+        watch.start();
+        try {
+            byte[] chunk = new byte[CHUNK_BYTES];
+            write(head, chunk, 0, "");
+            sendBody(content, chunk);
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    private void sendBody(InputStream content, byte[] chunk) throws IOException {
+        long sent = 0;
+        for (int count = content.read(chunk); count >= 0; count = content.read(chunk)) {
+            sent += count;
+            if (length >= 0) {
+                checkLength(sent <= length);
+                write("", chunk, count, "");
+            } else if (count > 0) {
+                write(Integer.toHexString(count) + "\r\n", chunk, count, "\r\n");
+            }
+        }
+        if (length >= 0) {
+            checkLength(sent == length);
+        } else {
+            write("0\r\n", chunk, 0, "\r\n");
+        }
+    }
+
+    private static void checkLength(boolean isAsDeclared) throws IOException {
+        if (!isAsDeclared) {
+            throw new IOException("the file's size changed while it was being sent");
+        }
+    }
+
+    private void write(String before, byte[] chunk, int count, String after) throws WriteFailure {
+        try {
+            out.write(before.getBytes(ISO_8859_1));
+            out.write(chunk, 0, count);
+            out.write(after.getBytes(ISO_8859_1));
+            out.flush();
+            movedNanos = System.nanoTime();
+        } catch (IOException e) {
+            throw new WriteFailure(e);
+        }
+    }
+
+    private void watch() {
+        try {
+            while (!ended.await(1, TimeUnit.SECONDS)) {
+                if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - movedNanos) >= NodeSocket.POLL_MILLIS) {
+                    socket.probe();
+                    movedNanos = System.nanoTime();
+                }
+            }
+        } catch (IOException | InterruptedException e) {
+            if (ended.getCount() > 0) {
+                socket.close();
+            }
+        }
+    }
+}
