@@ -41,6 +41,9 @@ public final class SqlDump {
     /** A script reports to the user who loads it with a query whose only column has this name. */
     public static final String REPORT_COLUMN = "lightraft_report";
 
+    /** Begins a line of such a report that the command {@code load} prints to standard error. */
+    public static final String WARNING = "WARNING: ";
+
     /** ANALYZE's samples are skipped: not every build of sqlite3 has a table for them, and it can collect them again. */
     private static final Set<String> SAMPLES = Set.of("sqlite_stat3", "sqlite_stat4");
 

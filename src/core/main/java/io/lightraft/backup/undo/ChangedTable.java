@@ -61,9 +61,29 @@ record ChangedTable(Table table, TableDiff diff, List<Reference> references, lon
     List<Column> columns() {
         List<Column> columns = new ArrayList<>(table.columns());
         if (keepsRowid()) {
-            columns.add(0, new Column(Objects.requireNonNull(table.rowid()), Affinity.INTEGER, "NULL", false));
+            columns.add(0, new Column(Objects.requireNonNull(table.rowid()), Affinity.INTEGER, "NULL", false, ""));
         }
         return columns;
+    }
+
+    /** Returns the names of those {@link #columns} that are not generated. */
+    List<String> writtenColumns() {
+        return columns().stream()
+                .filter(column -> !column.generated())
+                .map(Column::name)
+                .toList();
+    }
+
+    /** Returns the columns that the entry changed in any updated row, as far as they still exist. */
+    List<String> updatedColumns() {
+        return table.storedColumns().stream()
+                .filter(diff.updatedColumns::contains)
+                .toList();
+    }
+
+    /** Returns what follows INSERT or UPDATE. It overrides the table's ON CONFLICT, but also that of its triggers. */
+    String conflictClause() {
+        return table.text().hasConflictClause() ? " OR ABORT" : "";
     }
 
     /** Returns a column's value in row {@code r} of the backup. A column that was added since has its default. */

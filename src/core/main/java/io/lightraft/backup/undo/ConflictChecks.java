@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /**
  * The statements of an undo script that find the rows that can't be reversed, before anything is written.
  *
- * <p>A row that differs from what the entry left is skipped. Other rows may depend on each other: a child needs its
+ * <p>An inserted row that differs from what the entry left is skipped; for updated rows see {@link ColumnMerge}. Other rows may depend on each other: a child needs its
  * parent restored, and an old unique value needs the row that has it now reversed. Such a row is skipped if the one that
  * it needs is. A need that no row can meet points to number 0, which is always skipped.
  */
@@ -47,9 +47,12 @@ final class ConflictChecks {
     private void addAll() {
         statements.add("CREATE TEMP TABLE " + SKIPPED + "(number INTEGER PRIMARY KEY, reason TEXT)");
         statements.add("CREATE TEMP TABLE " + NEEDS + "(number INTEGER, needs INTEGER, frees INTEGER, reason TEXT)");
+        statements.add(ColumnMerge.CREATE);
         for (ChangedTable table : plan.changed.values()) {
             index(table.newRows(), table.key());
+            statements.addAll(ColumnMerge.of(table));
             laterChanges(table);
+            brokenChecks(table);
             if (table.diff().deleted > 0 && !table.isKeyless()) {
                 uniqueValues(table, table.key(), "", "its key is now used by another row");
             }
@@ -57,11 +60,9 @@ final class ConflictChecks {
                 if (!key.parts().equals(table.key())
                         && plan.toDrop.stream()
                                 .noneMatch(dropped -> dropped.name().equals(key.index()))) {
-                    uniqueValues(
-                            table,
-                            key.parts(),
-                            key.condition(),
-                            "another row now has the same " + String.join(", ", Sql.names(key.parts())));
+                    String reason = "another row now has the same " + String.join(", ", Sql.names(key.parts()));
+                    duplicates(table, key, reason);
+                    uniqueValues(table, key.parts(), key.condition(), reason);
                 }
             }
         }
@@ -85,24 +86,32 @@ final class ConflictChecks {
         if (table.isKeyless() && table.diff().deleted > 0) {
             // Without a key, a row whose rowid is taken gets another. This keeps a second run from adding it again.
             List<String> columns = table.table().storedColumns();
-            String all = String.join(", ", columns);
+            String all = Sql.list(columns, column -> column + " COLLATE BINARY AS " + column);
             String rowid = table.key().get(0).expression();
             index(
                     table.oldRows(),
-                    columns.stream().map(column -> new KeyPart(column, "")).toList());
+                    columns.stream()
+                            .map(column -> new KeyPart(column, " COLLATE BINARY"))
+                            .toList());
             statements.add(SKIP + "o." + NUMBER + ", 'an identical row exists'\n  FROM (SELECT " + all + " FROM "
                     + table.oldRows()
                     + " INTERSECT SELECT " + all + " FROM " + table.live() + ") AS l CROSS JOIN " + table.oldRows()
                     + " AS o\n  WHERE "
                     + Sql.and(columns.stream()
-                            .map(column -> "o." + column + " IS l." + column)
+                            .map(column -> "o." + column + " IS l." + column + " COLLATE BINARY")
                             .toList())
                     + " AND +o." + NUMBER + " NOT" + ofNew + " AND +o." + rowid + " IN (SELECT " + rowid + " FROM "
                     + table.live() + ")");
         }
         if (table.diff().deleted + table.diff().updated > 0) {
-            statements.add(SKIP + NUMBER + ", NULL FROM " + table.oldRows() + " AS o\n  WHERE EXISTS(" + live
-                    + table.sameRow("l", "o") + ")");
+            // A deleted row may have come back under any rowid; an updated one must have its old rowid again.
+            String rowid = table.table().rowid();
+            String sameRowid = table.hasHiddenRowid()
+                    ? " AND (l." + rowid + " = o." + rowid + " OR +o." + NUMBER + " NOT" + ofNew + ")"
+                    : "";
+            statements.add(SKIP + NUMBER + ", (SELECT v.reason FROM " + ColumnMerge.OVERWRITTEN
+                    + " AS v WHERE v.number = o." + NUMBER + ")\n  FROM " + table.oldRows() + " AS o WHERE EXISTS("
+                    + live + table.sameRow("l", "o") + sameRowid + ")");
         }
         if (table.diff().inserted + table.diff().updated > 0) {
             statements.add(SKIP + NUMBER + ", CASE WHEN EXISTS(" + live + Sql.sameKey(table.key(), "l", "n")
@@ -110,6 +119,32 @@ final class ConflictChecks {
                     + " THEN 'it was deleted since' END\n  FROM " + table.newRows() + " AS n WHERE NOT EXISTS(" + live
                     + table.sameRow("l", "n") + ")");
         }
+    }
+
+    /** Old values may not fit those that were written to other columns since. */
+    private void brokenChecks(ChangedTable table) {
+        for (String check : table.table().text().checks()) {
+            statements.add(SKIP + NUMBER + ", 'its old values now break a CHECK constraint'\n  FROM " + table.oldRows()
+                    + " AS " + table.table().quoted() + " WHERE NOT " + check);
+        }
+    }
+
+    /** With later writes merged in, two old rows may want the same unique value. A row that has it already keeps it. */
+    private void duplicates(ChangedTable table, UniqueKey key, String reason) {
+        List<Integer> parts = positions(key.parts());
+        String select = "(SELECT " + NUMBER + " AS number, "
+                + Sql.list(parts, i -> key.parts().get(i).expression() + " AS u" + i) + " FROM ";
+        String rest = " AS " + table.table().quoted() + key.condition() + ")";
+        String values = Sql.list(parts, i -> "u" + i + key.parts().get(i).collation());
+        String keepsValue = Sql.and(parts.stream()
+                .map(i -> "n.u" + i + " = o.u" + i + key.parts().get(i).collation())
+                .toList());
+        statements.add(SKIP + "number, " + literal(reason) + " FROM " + select + table.oldRows() + rest + " AS o"
+                + "\n  WHERE (" + values + ") IN (SELECT " + values + " FROM " + select + table.oldRows() + rest
+                + "\n    WHERE number NOT IN (SELECT number FROM " + SKIPPED + " WHERE reason IS NOT NULL) GROUP BY "
+                + values + " HAVING count(*) > 1)"
+                + "\n  AND NOT EXISTS(SELECT 1 FROM " + select + table.newRows() + rest
+                + " AS n WHERE n.number = o.number AND " + keepsValue + ")");
     }
 
     /** An old row needs each live row with the same unique value to be reversed. */

@@ -86,6 +86,13 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
         }
     }
 
+    List<TriggerText> triggers() {
+        return definitions.values().stream()
+                .filter(Definition::isTrigger)
+                .map(TriggerText::of)
+                .toList();
+    }
+
     private static boolean isOfUser(SchemaObject object) {
         return !object.isInternal() && !AsciiCase.lower(object.name()).startsWith(OWN_PREFIX);
     }
@@ -93,18 +100,20 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
     private static Table ordinary(TableDefinition table, List<ForeignKey> foreignKeys) {
         TableColumn rowidColumn = table.rowidColumn();
         UniqueIndex primary = table.primaryIndex();
+        TableText text = TableText.of(table.sql());
         List<KeyPart> primaryKey =
                 primary == null ? List.of() : uniqueKey(primary).parts();
         return new Table(
                 table.name(),
                 Kind.ORDINARY,
-                columns(table.columns(), table.isStrict()),
+                columns(table.columns(), table.isStrict(), text),
                 table.separateRowid(),
                 rowidColumn == null ? primaryKey : List.of(new KeyPart(column(rowidColumn.name()), "")),
                 table.uniqueIndexes().stream().map(Schema::uniqueKey).toList(),
                 foreignKeys.stream().map(Schema::withQuotedColumns).toList(),
                 "",
-                List.of());
+                List.of(),
+                text);
     }
 
     private static Table virtual(SchemaReader reader, SchemaObject table, Set<String> allShadows) {
@@ -118,7 +127,7 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
         }
         List<Column> columns = List.of();
         try {
-            columns = columns(reader.columns(name), false);
+            columns = columns(reader.columns(name), false, TableText.NONE);
         } catch (SQLException e) {
             kind = Kind.OPAQUE; // it needs a module or a tokenizer that only an application had
         }
@@ -134,7 +143,8 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
                 List.of(),
                 List.of(),
                 AsciiCase.lower(Objects.requireNonNullElse(content, "")),
-                shadows);
+                shadows,
+                TableText.NONE);
     }
 
     /** Returns the value of {@code name = value} among a virtual table's arguments, or null. */
@@ -148,14 +158,15 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
         return null;
     }
 
-    private static List<Column> columns(List<TableColumn> columns, boolean strict) {
+    private static List<Column> columns(List<TableColumn> columns, boolean strict, TableText text) {
         return columns.stream()
                 .filter(column -> column.kind() != TableColumn.Kind.HIDDEN)
                 .map(column -> new Column(
                         column(column.name()),
                         Affinity.of(column.type(), strict),
                         Objects.requireNonNullElse(column.defaultSql(), "NULL"),
-                        column.generated()))
+                        column.generated(),
+                        text.clausesOf(columns.indexOf(column))))
                 .toList();
     }
 

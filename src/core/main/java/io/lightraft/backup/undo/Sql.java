@@ -19,14 +19,27 @@ final class Sql {
         return key.stream().map(KeyPart::expression).toList();
     }
 
-    /** Joins conditions. Long lists are nested in halves, because SQLite limits the depth of an expression. */
+    /** Returns a column's name without quotes, for messages. */
+    static String plain(String column) {
+        return column.substring(1, column.length() - 1).replace("\"\"", "\"");
+    }
+
     static String and(List<String> conditions) {
-        if (conditions.size() <= 100) {
-            return conditions.isEmpty() ? "1" : String.join(" AND ", conditions);
+        return conditions.isEmpty() ? "1" : join(conditions, " AND ");
+    }
+
+    static String concatenated(List<String> texts) {
+        return join(texts, " || ");
+    }
+
+    /** Long lists are nested in halves, because SQLite limits the depth of an expression. */
+    private static String join(List<String> operands, String operator) {
+        if (operands.size() <= 100) {
+            return String.join(operator, operands);
         }
-        int half = conditions.size() / 2;
-        return "(" + and(conditions.subList(0, half)) + ") AND (" + and(conditions.subList(half, conditions.size()))
-                + ")";
+        int half = operands.size() / 2;
+        return "(" + join(operands.subList(0, half), operator) + ")" + operator + "("
+                + join(operands.subList(half, operands.size()), operator) + ")";
     }
 
     static String sameKey(List<KeyPart> key, String one, String other) {

@@ -24,7 +24,8 @@ record Table(
         List<UniqueKey> uniqueKeys,
         List<ForeignKey> foreignKeys,
         String content,
-        List<String> shadows) {
+        List<String> shadows,
+        TableText text) {
 
     enum Kind {
         ORDINARY,
@@ -36,8 +37,12 @@ record Table(
         OPAQUE
     }
 
-    /** A column, with its default as an expression. */
-    record Column(String name, Affinity affinity, String defaultValue, boolean generated) {}
+    /**
+     * A column, with its default as an expression.
+     *
+     * @param clauses its COLLATE and AS clauses
+     */
+    record Column(String name, Affinity affinity, String defaultValue, boolean generated, String clauses) {}
 
     /**
      * A column or expression of a key.
@@ -62,6 +67,24 @@ record Table(
                 .filter(column -> !column.generated())
                 .map(Column::name)
                 .toList();
+    }
+
+    /** Returns the name of the shadow table with a suffix such as {@code docsize}, or null if there is none. */
+    @Nullable
+    String shadow(String suffix) {
+        return shadows.stream()
+                .filter((name + "_" + suffix)::equalsIgnoreCase)
+                .findAny()
+                .orElse(null);
+    }
+
+    /** Returns the condition that a {@link Kind#TEXT_INDEX} has every row of its content, as far as it records that. */
+    String indexesAllRows() {
+        String sizes = shadow("docsize");
+        return sizes == null
+                ? "1"
+                : "NOT EXISTS(SELECT 1 FROM main." + quoted() + " WHERE rowid NOT IN (SELECT rowid FROM main."
+                        + Token.quoted(sizes) + "))";
     }
 
     boolean has(String column) {

@@ -1,5 +1,8 @@
 package io.lightraft.backup.undo;
 
+import static io.lightraft.backup.undo.EntryStates.AFTER;
+import static io.lightraft.backup.undo.EntryStates.BEFORE;
+
 import io.lightraft.backup.dump.SqlLiterals;
 import io.lightraft.backup.undo.Table.KeyPart;
 import io.lightraft.sql.connection.Queries;
@@ -10,17 +13,14 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of one table that differ between the states before and after an entry. SQLite compares and sorts them. */
 final class TableDiff {
-
-    /** The names under which the connection has the two states. */
-    static final String BEFORE = "main";
-
-    static final String AFTER = "later";
 
     /** The groups of rows. Both groups of updated rows are in the same order. */
     enum Rows {
@@ -35,7 +35,7 @@ final class TableDiff {
     }
 
     interface RowWriter {
-        void write(String literals) throws IOException;
+        void write(String literals) throws IOException, SQLException;
     }
 
     final Table table;
@@ -47,24 +47,57 @@ final class TableDiff {
     final long updated;
     final long inserted;
 
+    /** The columns that differ in at least one updated row. */
+    final Set<String> updatedColumns = new HashSet<>();
+
     private final Connection connection;
+    private final boolean hasRowidAfter;
     private final List<String> states = new ArrayList<>();
 
-    /** Compares a table that exists in at least one of the states. */
-    TableDiff(Connection connection, Table table, boolean existsBefore, boolean existsAfter)
+    /**
+     * Compares a table that exists in at least one of the states.
+     *
+     * @param later the table after the entry; null if it was dropped
+     */
+    TableDiff(Connection connection, Table table, boolean existsBefore, @Nullable Table later)
             throws SQLException, IOException {
         this.connection = connection;
         this.table = table;
         if (existsBefore) {
             states.add(BEFORE);
         }
-        if (existsAfter) {
+        hasRowidAfter = later != null && later.rowid() != null;
+        if (later != null) {
             states.add(AFTER);
         }
         key = chooseKey();
         deleted = count(from(Rows.DELETED));
         updated = count(from(Rows.BEFORE_UPDATE));
         inserted = count(from(Rows.INSERTED));
+        if (updated > 0) {
+            findUpdatedColumns();
+        }
+    }
+
+    private void findUpdatedColumns() throws SQLException {
+        List<String> columns = table.storedColumns();
+        String unchanged = Sql.list(columns, column -> "min(" + Sql.sameValues(List.of(column), "c", "r") + ")");
+        Queries.forEach(connection, "SELECT " + unchanged + " FROM " + from(Rows.BEFORE_UPDATE), row -> {
+            for (int i = 0; i < columns.size(); i++) {
+                if (!row.getBoolean(i + 1)) {
+                    updatedColumns.add(columns.get(i));
+                }
+            }
+        });
+    }
+
+    /** Returns the stored columns and the rowid. REPLACE changes that, and other tables may refer to it. */
+    private List<String> comparedColumns() {
+        List<String> columns = new ArrayList<>(table.storedColumns());
+        if (table.rowid() != null && hasRowidAfter) {
+            columns.add(table.rowid());
+        }
+        return columns;
     }
 
     long size() {
@@ -98,7 +131,7 @@ final class TableDiff {
             return states.size() < 2
                     ? null
                     : selected + " CROSS JOIN " + counterpart + " AND NOT ("
-                            + Sql.sameValues(table.storedColumns(), "c", "r") + ")";
+                            + Sql.sameValues(comparedColumns(), "c", "r") + ")";
         }
         if (!states.contains(own)) {
             return null;

@@ -3,6 +3,7 @@ package io.lightraft.backup.undo;
 import io.lightraft.backup.restore.Restore;
 import io.lightraft.backup.restore.Target;
 import io.lightraft.backup.store.api.PlaceException;
+import io.lightraft.backup.undo.UndoPlan.Upkeep;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.apply.DetachedState;
@@ -13,19 +14,18 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
-import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the script that reverses one entry of a backup's log, or one statement of it. Not thread-safe. */
@@ -174,14 +174,9 @@ public final class Undo {
     private List<String> compare(
             CommittedEntry entry, Statements statements, @Nullable Schema newest, List<String> except, OutputStream out)
             throws IOException, SQLException {
-        Schema later = Schema.read(after);
-        try (Connection connection = SqliteConnections.openCopy(before)) {
-            try (PreparedStatement attach = connection.prepareStatement("ATTACH ? AS " + TableDiff.AFTER)) {
-                attach.setString(1, after.toAbsolutePath().toUri() + "?immutable=1");
-                attach.execute();
-            }
-            UndoPlan plan =
-                    new UndoPlan(connection, Schema.read(before), later, newest == null ? later : newest, except);
+        try (EntryStates states = new EntryStates(before, after)) {
+            Schema now = newest == null ? states.after : newest;
+            UndoPlan plan = DerivedTables.plan(states, now, tableNames(except, states.before, states.after, now));
             if (plan.isEmpty() || entry.header() == null) {
                 log.remarks().addAll(plan.notes);
                 throw nothingChanged(entry.index(), Outcome.APPLIED);
@@ -191,18 +186,35 @@ public final class Undo {
                     + Restore.time(entry.header().clockMillis()) + ":");
             summary.addAll(statements.lines());
             summary.addAll(describe(plan));
-            UndoScript script = new UndoScript(plan, out);
-            script.write(summary);
+            ScriptFile script = new ScriptFile(out);
+            for (String line : summary) {
+                script.heading(line);
+            }
+            new UndoScript(plan, script).write();
             if (script.bytes() > DEFAULT_TRANSACTION_BYTES) {
                 summary.add(
                         "The script has " + (script.bytes() >> 20)
                                 + " MiB. Raise transactionBytes above that, or undo a few tables at a time with --except, parents first.");
             }
-            if (script.longestInsert() > ClusterLimits.DEFAULT.maxStatementBytes()) {
-                summary.add("One statement has " + script.longestInsert() + " bytes. Raise statementBytes above that.");
+            if (script.longestStatement() > ClusterLimits.DEFAULT.maxStatementBytes()) {
+                summary.add(
+                        "One statement has " + script.longestStatement() + " bytes. Raise statementBytes above that.");
             }
             return summary;
         }
+    }
+
+    /** Returns the names in lower case, after checking that each is that of a table. */
+    private static Set<String> tableNames(List<String> except, Schema... schemas) throws IOException {
+        Set<String> names = new HashSet<>();
+        for (String name : except) {
+            String id = AsciiCase.lower(name);
+            if (Stream.of(schemas).noneMatch(schema -> schema.tables().containsKey(id))) {
+                throw new IOException("--except " + name + ": there was no such table at that entry");
+            }
+            names.add(id);
+        }
+        return names;
     }
 
     private static List<String> describe(UndoPlan plan) {
@@ -223,7 +235,10 @@ public final class Undo {
             }
             lines.add("Table " + table.table().name() + ": " + String.join(", ", parts) + ".");
         }
-        plan.toRebuild.forEach(index -> lines.add("Rebuilds full-text index " + index.name() + "."));
+        plan.derivedTables(Upkeep.TRIGGERS)
+                .forEach(table -> lines.add("Table " + table.name() + " follows by its triggers."));
+        plan.derivedTables(Upkeep.REBUILD, Upkeep.REBUILD_IF_COMPLETE)
+                .forEach(index -> lines.add("Rebuilds full-text index " + index.name() + "."));
         lines.addAll(plan.notes);
         return lines;
     }

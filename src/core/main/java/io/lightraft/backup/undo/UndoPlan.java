@@ -1,15 +1,11 @@
 package io.lightraft.backup.undo;
 
 import io.lightraft.backup.undo.Schema.Definition;
-import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.Token;
 import java.io.IOException;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides what an undo script has to do, from the states before and after the entry, and from the newest schema. */
 final class UndoPlan {
+
+    /** How a table that is computed from others follows the rows that the script reverses. */
+    enum Upkeep {
+        /** The statements of triggers that write it stay in force. */
+        TRIGGERS,
+        /** A full-text index is rebuilt from its content. */
+        REBUILD,
+        /** The same, but the script fails if the index leaves out rows. */
+        REBUILD_IF_COMPLETE
+    }
 
     /** The newest schema in the backup. The script refuses to run if the part that it relies on is different. */
     final Schema now;
@@ -34,48 +40,44 @@ final class UndoPlan {
     /** What the entry dropped. */
     final List<Definition> toCreate = new ArrayList<>();
 
-    final List<Table> toRebuild = new ArrayList<>();
+    /** The tables that follow the others instead of being reversed, by their names in lower case. */
+    final Map<String, Upkeep> derived;
 
     /** The AUTOINCREMENT counters that the entry lowered or removed, by the names of their tables. */
     final Map<String, Long> sequences = new LinkedHashMap<>();
 
     final List<String> notes = new ArrayList<>();
 
-    private final Connection connection;
+    private final EntryStates states;
     private final Schema before;
     private final Schema after;
-    private final Set<String> excepted = new LinkedHashSet<>();
+    private final Set<String> excepted;
     private long rows;
 
     /**
      * Compares the states.
      *
-     * @param connection has both states, as {@link TableDiff} expects
-     * @param except the tables to leave alone
+     * @param excepted the tables to leave alone, in lower case
      * @throws IOException if the entry can't be undone
      */
-    UndoPlan(Connection connection, Schema before, Schema after, Schema now, List<String> except)
+    UndoPlan(EntryStates states, Schema now, Set<String> excepted, Map<String, Upkeep> derived)
             throws SQLException, IOException {
-        this.connection = connection;
-        this.before = before;
-        this.after = after;
+        this.states = states;
+        this.excepted = excepted;
+        this.derived = derived;
+        before = states.before;
+        after = states.after;
         this.now = now;
         tables = new LinkedHashMap<>(now.tables());
         Map<String, Table> compared = new LinkedHashMap<>(after.tables());
         compared.putAll(before.tables());
-        for (String name : except) {
-            excepted.add(AsciiCase.lower(name));
-            if (compared.remove(AsciiCase.lower(name)) == null) {
-                throw new IOException("--except " + name + ": there was no such table at that entry");
-            }
-        }
+        compared.keySet().removeAll(excepted);
         compareDefinitions();
         for (Table table : compared.values()) {
-            if (table.hasRows()) {
+            if (table.hasRows() && !derived.containsKey(AsciiCase.lower(table.name()))) {
                 compareRows(table);
             }
         }
-        compareOtherVirtualTables(compared);
         before.sequences().forEach((name, value) -> {
             Table table = tables.get(name);
             if (table != null
@@ -92,7 +94,20 @@ final class UndoPlan {
     }
 
     boolean isEmpty() {
-        return rows == 0 && toDrop.isEmpty() && toCreate.isEmpty() && toRebuild.isEmpty() && sequences.isEmpty();
+        return rows == 0 && toDrop.isEmpty() && toCreate.isEmpty() && derived.isEmpty() && sequences.isEmpty();
+    }
+
+    /** Returns the derived tables that have one of some kinds of upkeep. */
+    List<Table> derivedTables(Upkeep... kinds) {
+        return derived.keySet().stream()
+                .filter(id -> List.of(kinds).contains(derived.get(id)))
+                .map(id -> Objects.requireNonNull(tables.get(id)))
+                .toList();
+    }
+
+    /** Whether the script writes a table's rows, by itself or through triggers. The name is in lower case. */
+    boolean writes(String table) {
+        return changed.containsKey(table) || derived.get(table) == Upkeep.TRIGGERS;
     }
 
     @Nullable
@@ -161,7 +176,7 @@ final class UndoPlan {
                         && later.storedColumns().equals(table.storedColumns()))) {
             throw unsupported(table.name(), "had its columns changed by that entry");
         }
-        TableDiff diff = new TableDiff(connection, table, before.tables().containsKey(id), later != null);
+        TableDiff diff = states.diff(table);
         if (diff.size() == 0) {
             return;
         }
@@ -192,41 +207,6 @@ final class UndoPlan {
     private static boolean hasSameKey(Table one, Table other) {
         return one.primaryKey().equals(other.primaryKey())
                 && (!one.primaryKey().isEmpty() || Objects.equals(one.rowid(), other.rowid()));
-    }
-
-    /** No trigger fires, so a full-text index that followed the entry has to be rebuilt, as has one that is newer. */
-    private void compareOtherVirtualTables(Map<String, Table> compared) throws SQLException, IOException {
-        for (Table table : compared.values()) {
-            if (table.kind() == Table.Kind.OPAQUE && hasChangedData(table)) {
-                throw unsupported(table.name(), "is a virtual table whose rows can't be read back");
-            }
-        }
-        for (Map.Entry<String, Table> each : tables.entrySet()) {
-            Table index = each.getValue();
-            Table then = compared.get(each.getKey());
-            if (index.kind() == Table.Kind.TEXT_INDEX
-                    && !excepted.contains(each.getKey())
-                    && (then == null ? changed.containsKey(index.content()) : hasChangedData(then))) {
-                toRebuild.add(index);
-            }
-        }
-    }
-
-    private boolean hasChangedData(Table virtual) throws SQLException {
-        Table earlier = before.tables().get(AsciiCase.lower(virtual.name()));
-        Table later = after.tables().get(AsciiCase.lower(virtual.name()));
-        if (earlier == null || later == null || !Set.copyOf(earlier.shadows()).equals(Set.copyOf(later.shadows()))) {
-            return earlier != null && !earlier.shadows().isEmpty();
-        }
-        for (String shadow : virtual.shadows()) {
-            String query =
-                    "SELECT EXISTS(SELECT * FROM %1$s.%3$s EXCEPT SELECT * FROM %2$s.%3$s) OR EXISTS(SELECT * FROM %2$s.%3$s EXCEPT SELECT * FROM %1$s.%3$s)"
-                            .formatted(TableDiff.BEFORE, TableDiff.AFTER, Token.quoted(shadow));
-            if (Queries.list(connection, query, row -> row.getBoolean(1)).get(0)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     static IOException unsupported(String table, String problem) {

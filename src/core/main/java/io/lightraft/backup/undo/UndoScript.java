@@ -3,21 +3,19 @@ package io.lightraft.backup.undo;
 import static io.lightraft.backup.dump.SqlLiterals.literal;
 import static io.lightraft.backup.undo.ChangedTable.NUMBER;
 import static io.lightraft.backup.undo.ChangedTable.ORPHAN;
+import static io.lightraft.backup.undo.ColumnMerge.OVERWRITTEN;
 import static io.lightraft.backup.undo.ConflictChecks.NEEDS;
 import static io.lightraft.backup.undo.ConflictChecks.SKIPPED;
 
 import io.lightraft.backup.dump.SqlDump;
 import io.lightraft.backup.dump.SqlLiterals;
 import io.lightraft.backup.undo.Schema.Definition;
-import io.lightraft.backup.undo.Table.Column;
 import io.lightraft.backup.undo.Table.KeyPart;
 import io.lightraft.backup.undo.TableDiff.Rows;
+import io.lightraft.backup.undo.UndoPlan.Upkeep;
 import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.StatementScanner;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,57 +29,57 @@ import java.util.stream.Stream;
 /** Writes the SQL that carries out a plan, one row at a time. */
 final class UndoScript {
 
+    interface Output {
+        void comment(String text) throws IOException;
+
+        /** Takes a statement without its semicolon. */
+        void statement(String sql) throws IOException, SQLException;
+    }
+
     private static final String GUARD = "\"undo guard\"";
     private static final String REPORT = "\"undo report\"";
 
     /** Keeps the report well below returnedBytes, beyond which the transaction would fail. */
     private static final int MAX_REPORTED_ROWS = 50_000;
 
-    private static final int BYTES_PER_INSERT = 100_000;
+    private static final int CHARS_PER_INSERT = 100_000;
 
     private final UndoPlan plan;
-    private final OutputStream out;
-    private long bytes;
-    private long bytesOfInsert;
-    private long longestInsert;
+    private final Output out;
+    private final StringBuilder insert = new StringBuilder();
     private long nextNumber;
 
-    UndoScript(UndoPlan plan, OutputStream out) {
+    UndoScript(UndoPlan plan, Output out) {
         this.plan = plan;
         this.out = out;
     }
 
-    long bytes() {
-        return bytes;
-    }
-
-    long longestInsert() {
-        return longestInsert;
-    }
-
-    void write(List<String> heading) throws IOException, SQLException {
-        for (String line : heading) {
-            print("-- " + StatementText.oneLine(line) + "\n");
-        }
+    void write() throws IOException, SQLException {
         section("With foreign keys off nothing cascades. The script checks the references itself.");
         statement("PRAGMA foreign_keys=OFF");
         statement("BEGIN IMMEDIATE");
         guard();
+        guardIndexes();
+        writeChanges();
+        finish();
+    }
+
+    /** Writes the part of the script that changes the database. */
+    void writeChanges() throws IOException, SQLException {
         for (ChangedTable table : plan.changed.values()) {
             copyRows(table);
         }
         section("Triggers are dropped here and recreated at the end. The rows above include their effects.");
-        List<Definition> triggers = plan.now.definitions().values().stream()
-                .filter(each ->
-                        each.isTrigger() && plan.changed.containsKey(each.table()) && !plan.toDrop.contains(each))
+        List<TriggerText> triggers = plan.now.triggers().stream()
+                .filter(each -> plan.writes(each.definition().table()) && !plan.toDrop.contains(each.definition()))
                 .toList();
-        for (Definition each :
-                Stream.concat(triggers.stream(), plan.toDrop.stream()).toList()) {
-            // IF EXISTS, because a view takes its triggers with it
-            statement("DROP " + each.type().toUpperCase(Locale.ROOT) + " IF EXISTS main." + Token.quoted(each.name()));
-        }
+        List<Definition> originals =
+                triggers.stream().map(TriggerText::definition).toList();
+        drop(originals);
+        drop(plan.toDrop);
         create(plan.toCreate.stream().filter(Definition::isTable).toList());
-        section("Find the rows that can't be reversed because of later writes.");
+        List<Definition> upkeep = createUpkeep(triggers);
+        section("Merge later writes into the rows, and find those that can't be reversed.");
         for (String check : ConflictChecks.of(plan)) {
             statement(check);
         }
@@ -92,15 +90,40 @@ final class UndoScript {
             reverse(table);
         }
         section("Restore the schema, and report.");
+        drop(upkeep);
         create(plan.toCreate.stream().filter(each -> !each.isTable()).toList());
-        create(triggers);
+        create(originals);
         restoreDerivedData();
-        finish();
+    }
+
+    /** Creates triggers with only the statements that write derived tables, and returns their originals. */
+    private List<Definition> createUpkeep(List<TriggerText> triggers) throws IOException, SQLException {
+        List<Definition> created = new ArrayList<>();
+        for (TriggerText trigger : triggers) {
+            StringBuilder body = new StringBuilder();
+            for (TriggerText.Step step : trigger.steps()) {
+                Table target = plan.tables.get(step.target());
+                if (target != null && plan.derived.get(step.target()) == Upkeep.TRIGGERS) {
+                    // REPLACE fires no delete trigger, so the index may still have the row that comes back.
+                    body.append("\n  ")
+                            .append(target.kind() == Table.Kind.VIRTUAL ? step.replacing() : step.sql())
+                            .append(';');
+                }
+            }
+            if (!body.isEmpty()) {
+                section("This part of " + trigger.definition().name()
+                        + " stays in force, to keep derived data in step.");
+                statement(trigger.header() + body + "\nEND");
+                created.add(trigger.definition());
+            }
+        }
+        return created;
     }
 
     /** Makes the script fail if it was written for other definitions than those it meets. */
-    private void guard() throws IOException {
+    private void guard() throws IOException, SQLException {
         Set<String> tables = new TreeSet<>(plan.changed.keySet());
+        tables.addAll(plan.derived.keySet());
         Stream.concat(plan.toDrop.stream(), plan.toCreate.stream()).forEach(each -> tables.add(each.table()));
         plan.references().stream()
                 .flatMap(reference -> Stream.of(reference.child(), reference.parent()))
@@ -126,20 +149,33 @@ final class UndoScript {
                 + Sql.list(plan.changed.keySet(), SqlLiterals::literal) + ")");
     }
 
+    private void guardIndexes() throws IOException, SQLException {
+        for (Table index : plan.derivedTables(Upkeep.REBUILD_IF_COMPLETE)) {
+            String message = "rebuilding " + index.name()
+                    + " would add rows that it leaves out. Run undo with --except " + index.name();
+            statement("CREATE TEMP TABLE \"undo index\"(complete CONSTRAINT " + Token.quoted(message)
+                    + " CHECK (complete))");
+            statement("INSERT INTO \"undo index\" SELECT " + index.indexesAllRows());
+            statement("DROP TABLE temp.\"undo index\"");
+        }
+    }
+
     private void copyRows(ChangedTable table) throws IOException, SQLException {
         section("The rows of " + table.table().name()
                 + " before the entry (old) and after it (new). An updated row has the same number in both.");
         String columns = NUMBER + " INTEGER PRIMARY KEY, "
-                + Sql.list(table.columns(), column -> column.name() + " " + column.affinity());
+                + Sql.list(table.columns(), column -> column.name() + " " + column.affinity() + column.clauses());
         boolean hasParents = !table.table().foreignKeys().isEmpty();
         statement("CREATE TEMP TABLE " + table.oldRows() + "(" + columns + (hasParents ? ", " + ORPHAN : "") + ")");
         statement("CREATE TEMP TABLE " + table.newRows() + "(" + columns + ")");
         for (Rows rows : Rows.values()) {
-            List<String> values =
-                    new ArrayList<>(table.columns().stream().map(table::source).toList());
+            List<String> values = new ArrayList<>(table.columns().stream()
+                    .filter(column -> !column.generated())
+                    .map(table::source)
+                    .toList());
             if (hasParents && rows.isOld()) {
                 values.add(table.references().stream()
-                        .map(reference -> " OR " + reference.isDangling("r", TableDiff.BEFORE))
+                        .map(reference -> " OR " + reference.isDangling("r", EntryStates.BEFORE))
                         .collect(Collectors.joining("", "(0", ")")));
             }
             nextNumber = table.firstNumber()
@@ -151,25 +187,22 @@ final class UndoScript {
         }
     }
 
-    private void insert(String table, String literals) throws IOException {
-        long start = bytes;
-        print(bytesOfInsert == 0 ? "INSERT INTO " + table + " VALUES\n(" : ",\n(");
-        print(nextNumber++ + ", " + literals + ")");
-        bytesOfInsert += bytes - start;
-        if (bytesOfInsert > BYTES_PER_INSERT) {
+    private void insert(String table, String literals) throws IOException, SQLException {
+        insert.append(insert.isEmpty() ? "INSERT INTO " + table + " VALUES\n(" : ",\n(");
+        insert.append(nextNumber++).append(", ").append(literals).append(')');
+        if (insert.length() > CHARS_PER_INSERT) {
             endInsert();
         }
     }
 
-    private void endInsert() throws IOException {
-        if (bytesOfInsert > 0) {
-            print(";\n");
+    private void endInsert() throws IOException, SQLException {
+        if (!insert.isEmpty()) {
+            statement(insert.toString());
+            insert.setLength(0);
         }
-        longestInsert = Math.max(longestInsert, bytesOfInsert);
-        bytesOfInsert = 0;
     }
 
-    private void reportSkipped(ChangedTable table) throws IOException {
+    private void reportSkipped(ChangedTable table) throws IOException, SQLException {
         List<String> key = Sql.names(table.key());
         String keys = "SELECT " + NUMBER + ", " + String.join(", ", key) + " FROM ";
         String text = key.stream()
@@ -177,10 +210,11 @@ final class UndoScript {
                 .collect(Collectors.joining(" || ', ' || "));
         statement("INSERT INTO " + REPORT + " SELECT "
                 + literal("skipped " + table.table().name() + " (") + " || substr(" + text
-                + ", 1, 120) || '): ' || s.reason"
+                + ", 1, 120) || '): ' || coalesce(s.reason, v.reason || '; its other columns were restored')"
                 + "\n  FROM (" + keys + table.oldRows() + " UNION ALL " + keys + table.newRows() + " WHERE " + NUMBER
                 + " NOT IN (SELECT " + NUMBER + " FROM " + table.oldRows() + ")) AS r"
-                + "\n  JOIN " + SKIPPED + " AS s ON s.number = r." + NUMBER + " WHERE s.reason IS NOT NULL");
+                + "\n  LEFT JOIN " + SKIPPED + " AS s ON s.number = r." + NUMBER + " LEFT JOIN " + OVERWRITTEN
+                + " AS v ON v.number = r." + NUMBER + "\n  WHERE coalesce(s.reason, v.reason) IS NOT NULL");
         for (String rows : List.of(table.oldRows(), table.newRows())) {
             statement("DELETE FROM " + rows + " WHERE " + NUMBER + " IN (SELECT number FROM " + SKIPPED + ")");
         }
@@ -188,26 +222,21 @@ final class UndoScript {
 
     /**
      * Writes to the live table. SQLite checks unique values row by row, so an updated row whose value another one needs is
-     * deleted first and inserted again. OR ABORT overrides a table's ON CONFLICT REPLACE.
+     * deleted first and inserted again. So is a row that gets its old rowid back, as REPLACE inserted it.
      */
-    private void reverse(ChangedTable table) throws IOException {
+    private void reverse(ChangedTable table) throws IOException, SQLException {
         String isUpdate = NUMBER + " IN (SELECT " + NUMBER + " FROM " + table.newRows() + ")";
         if (table.diff().inserted + table.diff().updated > 0) {
-            String removed = " FROM " + table.newRows()
-                    + (table.isVirtual()
-                            ? ""
-                            : " WHERE " + NUMBER + " NOT IN (SELECT " + NUMBER + " FROM " + table.oldRows() + ") OR "
-                                    + NUMBER + " IN (SELECT needs FROM " + NEEDS + " WHERE frees)");
+            String removed =
+                    " FROM " + table.newRows() + " AS n" + (table.isVirtual() ? "" : " WHERE " + isRemoved(table));
             statement("DELETE FROM " + table.live() + " WHERE ("
                     + Sql.list(table.key(), part -> part.expression() + part.collation()) + ") IN (SELECT "
                     + Sql.list(table.key(), KeyPart::expression) + removed + ")");
             statement("DELETE" + removed);
         }
-        List<String> updatable = table.table().storedColumns().stream()
-                .filter(column -> !table.key().contains(new KeyPart(column, "")))
-                .toList();
+        List<String> updatable = table.updatedColumns();
         if (table.diff().updated > 0 && !table.isVirtual() && !updatable.isEmpty()) {
-            statement("UPDATE OR ABORT " + table.live() + " AS l SET "
+            statement("UPDATE" + table.conflictClause() + " " + table.live() + " AS l SET "
                     + Sql.list(updatable, column -> column + " = o." + column) + "\n  FROM " + table.oldRows()
                     + " AS o WHERE " + Sql.sameKey(table.key(), "l", "o") + " AND o." + isUpdate);
         }
@@ -218,17 +247,25 @@ final class UndoScript {
         if (table.hasHiddenRowid()) {
             String rowid = table.table().rowid();
             statement("UPDATE " + table.oldRows() + " SET " + rowid + " = NULL WHERE " + rowid + " IN (SELECT " + rowid
-                    + " FROM " + table.live() + ")");
+                    + " FROM " + table.live() + ")\n  OR " + NUMBER + " NOT IN (SELECT max(" + NUMBER + ") FROM "
+                    + table.oldRows() + " GROUP BY " + rowid + ")");
             order = " ORDER BY " + rowid + " IS NULL, " + NUMBER;
         }
-        String columns = Sql.list(
-                table.columns().stream().filter(column -> !column.generated()).toList(), Column::name);
-        statement("INSERT OR ABORT INTO " + table.live() + "(" + columns + ")\n  SELECT " + columns + " FROM "
-                + table.oldRows() + " WHERE NOT " + isUpdate + order);
+        String columns = String.join(", ", table.writtenColumns());
+        statement("INSERT" + table.conflictClause() + " INTO " + table.live() + "(" + columns + ")\n  SELECT " + columns
+                + " FROM " + table.oldRows() + " WHERE NOT " + isUpdate + order);
     }
 
-    private void restoreDerivedData() throws IOException {
-        for (Table index : plan.toRebuild) {
+    /** Returns the condition that new row {@code n} can't be updated in place. */
+    private static String isRemoved(ChangedTable table) {
+        String rowid = table.table().rowid();
+        String sameRowid = table.hasHiddenRowid() ? " AND o." + rowid + " = n." + rowid : "";
+        return "NOT EXISTS(SELECT 1 FROM " + table.oldRows() + " AS o WHERE o." + NUMBER + " = n." + NUMBER + sameRowid
+                + ")\n    OR " + NUMBER + " IN (SELECT needs FROM " + NEEDS + " WHERE frees)";
+    }
+
+    private void restoreDerivedData() throws IOException, SQLException {
+        for (Table index : plan.derivedTables(Upkeep.REBUILD, Upkeep.REBUILD_IF_COMPLETE)) {
             statement("INSERT INTO main." + index.quoted() + "(" + index.quoted() + ") VALUES('rebuild')");
         }
         for (Map.Entry<String, Long> sequence : plan.sequences.entrySet()) {
@@ -240,14 +277,19 @@ final class UndoScript {
         }
     }
 
-    private void finish() throws IOException {
+    private void finish() throws IOException, SQLException {
         statement("SELECT line AS " + SqlDump.REPORT_COLUMN + " FROM " + REPORT + " ORDER BY rowid LIMIT "
                 + MAX_REPORTED_ROWS);
+        statement("INSERT OR IGNORE INTO " + SKIPPED + " SELECT * FROM " + OVERWRITTEN);
         statement("""
                 SELECT 'rows reversed: ' || (%1$s - count(*)) || ', already as before: ' || (count(*) - count(reason))
                   || ', skipped: ' || count(reason) || iif(count(reason) > %2$s, ' (the first %2$s are listed)', '')
                   AS %3$s FROM %4$s""".formatted(plan.rows(), MAX_REPORTED_ROWS, SqlDump.REPORT_COLUMN, SKIPPED));
-        List<String> temporary = new ArrayList<>(List.of(GUARD, SKIPPED, NEEDS, REPORT));
+        statement("""
+                SELECT '%1$sthe undo is incomplete: ' || count(reason) || ' of %2$s rows were skipped, wholly or in some'
+                  || ' columns. Check the rows listed above; the script has their old values.'
+                  AS %3$s FROM %4$s HAVING count(reason) > 0""".formatted(SqlDump.WARNING, plan.rows(), SqlDump.REPORT_COLUMN, SKIPPED));
+        List<String> temporary = new ArrayList<>(List.of(GUARD, SKIPPED, NEEDS, OVERWRITTEN, REPORT));
         plan.changed.values().forEach(table -> temporary.addAll(List.of(table.oldRows(), table.newRows())));
         for (String table : temporary) {
             statement("DROP TABLE temp." + table);
@@ -255,23 +297,24 @@ final class UndoScript {
         statement("COMMIT");
     }
 
-    private void create(List<Definition> definitions) throws IOException {
+    private void create(List<Definition> definitions) throws IOException, SQLException {
         for (Definition each : definitions) {
-            print(StatementScanner.terminated(each.sql()) + "\n");
+            statement(each.sql());
+        }
+    }
+
+    private void drop(List<Definition> definitions) throws IOException, SQLException {
+        for (Definition each : definitions) {
+            // IF EXISTS, because a view takes its triggers with it
+            statement("DROP " + each.type().toUpperCase(Locale.ROOT) + " IF EXISTS main." + Token.quoted(each.name()));
         }
     }
 
     private void section(String comment) throws IOException {
-        print("\n-- " + StatementText.oneLine(comment) + "\n");
+        out.comment(comment);
     }
 
-    private void statement(String sql) throws IOException {
-        print(sql + ";\n");
-    }
-
-    private void print(String text) throws IOException {
-        byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
-        out.write(encoded);
-        bytes += encoded.length;
+    private void statement(String sql) throws IOException, SQLException {
+        out.statement(sql);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +53,7 @@ class GeneratedUndoTests {
 
     /** Each row, under the name that the script's report gives it. */
     private static final String ROWS = """
-            SELECT 'team (id=' || id || ')', json_array(name, parent) FROM team
+            SELECT 'team (id=' || id || ')', quote(name) || ' ' || quote(parent) FROM team
             UNION ALL SELECT 'member (code=' || quote(code) || ')', quote(team) || ' ' || quote(score) FROM member
             UNION ALL SELECT 'badge (member=' || quote(member) || ', level=' || level || ')', hex(data) FROM badge
             UNION ALL SELECT 'audit (id=' || id || ')', what FROM audit""";
@@ -109,6 +110,13 @@ class GeneratedUndoTests {
             boolean isWrittenLater = !Objects.equals(after.get(key), live.get(key));
             boolean isListed = report.stream().anyMatch(line -> line.contains(" " + key + ":"));
             String what = where + ", " + mistake + ", " + key + ", " + report;
+            boolean isUpdatedTwice = isAffected
+                    && isWrittenLater
+                    && Stream.of(before, after, live).allMatch(state -> state.containsKey(key));
+            if (isUpdatedTwice) {
+                assertMerged(before.get(key), after.get(key), live.get(key), repaired.get(key), isListed, what);
+                continue;
+            }
             if (!isAffected || isWrittenLater || isListed) {
                 assertThat(repaired.get(key)).as("kept: %s", what).isEqualTo(live.get(key));
             }
@@ -122,6 +130,19 @@ class GeneratedUndoTests {
         assertThat(db.rows("PRAGMA foreign_key_check"))
                 .as("%s, %s", where, mistake)
                 .isEmpty();
+    }
+
+    /** Values written since must stay. The others are back, unless the row is listed. */
+    private static void assertMerged(
+            String before, String after, String live, String repaired, boolean isListed, String what) {
+        List<String[]> rows = Stream.of(before, after, live, repaired)
+                .map(row -> row.split(" ", -1))
+                .toList();
+        for (int column = 0; column < rows.get(0).length; column++) {
+            String liveValue = rows.get(2)[column];
+            String wanted = liveValue.equals(rows.get(1)[column]) ? rows.get(0)[column] : liveValue;
+            assertThat(rows.get(3)[column]).as("merged: %s", what).isIn(wanted, isListed ? liveValue : wanted);
+        }
     }
 
     private static void write(UndoFixture db, Random random, int count) {

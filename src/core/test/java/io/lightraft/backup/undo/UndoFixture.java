@@ -119,8 +119,9 @@ final class UndoFixture implements AutoCloseable {
 
     /** Undoes an entry, and returns the lines about skipped rows. */
     List<String> undo(long index) throws IOException {
-        List<String> report = load(script(index, Undo.WHOLE_ENTRY));
-        return report.subList(0, report.size() - 1);
+        return load(script(index, Undo.WHOLE_ENTRY)).stream()
+                .filter(line -> line.startsWith("skipped "))
+                .toList();
     }
 
     private Path scratch() throws IOException {

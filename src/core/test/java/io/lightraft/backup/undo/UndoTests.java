@@ -60,10 +60,11 @@ class UndoTests {
                         line -> assertThat(line).contains("customer (id=2)", "same \"name\""),
                         line -> assertThat(line).contains("purchase (id=10)", "parent"),
                         line -> assertThat(line).contains("purchase (id=20)", "parent"),
-                        line -> assertThat(line).contains("reversed: 2", "skipped: 4"));
+                        line -> assertThat(line).contains("reversed: 2", "skipped: 4"),
+                        line -> assertThat(line).startsWith("WARNING: ").contains("4 of 6 rows"));
         assertThat(db.rows("SELECT * FROM customer ORDER BY id")).isEqualTo("1,dora 3,cy 9,bob");
         assertThat(db.rows("SELECT * FROM purchase")).isEqualTo("30,3");
-        assertThat(db.load(script)).last().asString().contains("reversed: 0", "already as before: 2");
+        assertThat(db.load(script)).anyMatch(line -> line.contains("reversed: 0, already as before: 2"));
     }
 
     @Test
@@ -86,6 +87,30 @@ class UndoTests {
                         line -> assertThat(line).contains("id=4", "rows in purchase"));
         assertThat(db.rows("SELECT * FROM customer ORDER BY id")).isEqualTo("1,later 3,cy 4,d");
         assertThat(db.rows("SELECT id FROM purchase")).isEqualTo("10 30 40");
+    }
+
+    @Test
+    void restoresOnlyTheColumnsThatTheEntryChangedAndNobodyWroteSince() throws IOException {
+        db.run(
+                "CREATE TABLE product(id INTEGER PRIMARY KEY, price, stock, version, cost CHECK(cost <= price))",
+                "INSERT INTO product VALUES(1, 10, 5, 1, 0), (2, 20, 5, 1, 0), (3, 30, 5, 1, 0), (4, 40, 5, 1, 0)");
+        String script = db.script(db.run("UPDATE product SET price = 99, version = 2"), Undo.WHOLE_ENTRY);
+        db.run(
+                "UPDATE product SET stock = 4",
+                "UPDATE product SET version = 3 WHERE id = 2",
+                "UPDATE product SET cost = 50 WHERE id = 3",
+                "UPDATE product SET price = 40 WHERE id = 4");
+
+        assertThat(db.load(script))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("id=2", "version changed since", "other columns"),
+                        line -> assertThat(line).contains("id=3", "CHECK"),
+                        line -> assertThat(line).contains("reversed: 2", "skipped: 2"),
+                        line -> assertThat(line).startsWith("WARNING: "));
+        String repaired = "1,10,4,1,0 2,20,4,3,0 3,99,4,2,50 4,40,4,1,0";
+        assertThat(db.rows("SELECT * FROM product")).isEqualTo(repaired);
+        db.load(script);
+        assertThat(db.rows("SELECT * FROM product")).isEqualTo(repaired);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.lightraft.cli.remote;
 
 import io.lightraft.backup.dump.DatabaseSnapshot;
+import io.lightraft.backup.dump.SqlDump;
 import io.lightraft.jdbc.hrana.NodeResponse;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,8 +51,13 @@ public final class LoadCommand extends FileCommand {
             }
             String notes = Objects.requireNonNullElse(response.header("Lightraft-Notes"), "[]");
             JsonMapper.shared().readTree(notes).forEach(note -> errors.println("note: " + note.asString()));
-            results.at("/1/values").forEach(row -> out.println(row.path(0).asString()));
+            results.at("/1/values").forEach(row -> report(row.path(0).asString()));
         }
+    }
+
+    /** A warning is seen even if the output is redirected. */
+    private void report(String line) {
+        (line.startsWith(SqlDump.WARNING) ? errors : out).println(line);
     }
 
     /** Sends the file. If the connection breaks after the upload, reports that the outcome is unknown. */

@@ -108,6 +108,14 @@ public final class SqliteConnections {
         return withOwnFunctions(open(copy.toAbsolutePath().toUri() + "?immutable=1", config));
     }
 
+    /** Opens a copy that only the caller uses, for writes that need not be durable. */
+    public static SQLiteConnection openScratchCopy(Path copy) throws SQLException {
+        SQLiteConfig config = new SQLiteConfig();
+        config.setOpenMode(SQLiteOpenMode.OPEN_URI);
+        config.setSynchronous(SQLiteConfig.SynchronousMode.OFF);
+        return withOwnFunctions(open(copy.toAbsolutePath().toUri().toString(), config));
+    }
+
     /** Defines the functions that SQLite lacks, which a schema may need, for example in an index. */
     private static SQLiteConnection withOwnFunctions(SQLiteConnection connection) throws SQLException {
         try {

@@ -1,0 +1,154 @@
+package io.lightraft.backup.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.LongRunning;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** After an undo, full-text indexes and totals describe exactly the rows that the tables have. */
+@LongRunning
+class DerivedTablesTests {
+
+    @TempDir
+    Path directory;
+
+    private UndoFixture db;
+
+    @BeforeEach
+    void open() throws IOException {
+        db = new UndoFixture(directory);
+    }
+
+    @AfterEach
+    void close() {
+        db.close();
+    }
+
+    /** Creates a table with the index {@code f}, which triggers fill with the rows that meet a condition. */
+    private void createIndexed(String key, String index, String condition) {
+        boolean hasDeleteCommand = index.matches("fts5.*content.*");
+        String remove = hasDeleteCommand
+                ? "INSERT INTO f(f, rowid, body) VALUES('delete', old.rowid, old.body)"
+                : "DELETE FROM f WHERE rowid = old.rowid";
+        String when = condition.isEmpty() ? "" : " WHEN %s." + condition;
+        db.run(
+                "CREATE TABLE doc(id " + key + ", body, published DEFAULT 1)",
+                "CREATE TABLE audit(id)",
+                "CREATE VIRTUAL TABLE f USING " + index,
+                "CREATE TRIGGER added AFTER INSERT ON doc" + when.formatted("new")
+                        + " BEGIN INSERT INTO audit VALUES(new.id); INSERT INTO f(rowid, body) VALUES(new.rowid, new.body); END",
+                "CREATE TRIGGER gone BEFORE DELETE ON doc" + when.formatted("old") + " BEGIN " + remove + "; END",
+                "INSERT INTO doc(id, body) VALUES(1, 'apple'), (2, 'pear')");
+    }
+
+    private String search(String word) {
+        return db.rows(
+                "SELECT doc.id FROM f LEFT JOIN doc ON doc.rowid = f.rowid WHERE f MATCH '" + word + "' ORDER BY 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "fts5(body)",
+                "fts5(body, content=doc)",
+                "fts5(body, content='')",
+                "fts4(body)",
+                "fts4(body, content=doc)"
+            })
+    void anIndexFollowsSkippedRowsAndNewRowidsAndLeavesOutDrafts(String index) throws IOException {
+        createIndexed("INT PRIMARY KEY", index, "published");
+        long wrong = db.run("DELETE FROM doc");
+        db.run("INSERT INTO doc VALUES(3, 'draft', 0), (4, 'plum', 1), (2, 'later', 1)");
+
+        assertThat(db.undo(wrong)).singleElement().asString().contains("doc (id=2)");
+
+        assertThat(search("apple")).isEqualTo("1");
+        assertThat(search("plum OR later")).isEqualTo("2 4");
+        assertThat(search("pear OR draft")).isEmpty();
+        assertThat(db.rows("SELECT id FROM audit")).isEqualTo("1 2 4 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            INT PRIMARY KEY     | fts5(body)
+            INT PRIMARY KEY     | fts5(body, content=doc)
+            INT UNIQUE          | fts4(body)
+            INTEGER PRIMARY KEY | fts5(body)
+            INTEGER PRIMARY KEY | fts5(body, content=doc)
+            """)
+    void aReplacedRowGetsItsRowidBackAndIsFoundAgain(String key, String index) throws IOException {
+        createIndexed(key, index, "");
+
+        assertThat(db.undo(db.run("REPLACE INTO doc VALUES(1, 'oops', 1), (2, 'pear', 1)")))
+                .isEmpty();
+
+        assertThat(db.rows("SELECT rowid, body FROM doc")).isEqualTo("1,apple 2,pear");
+        assertThat(search("apple OR pear")).isEqualTo("1 2");
+        assertThat(search("oops")).isEmpty();
+        db.run(
+                index.startsWith("fts5")
+                        ? "INSERT INTO f(f, rank) VALUES('integrity-check', 1)"
+                        : "INSERT INTO f(f) VALUES('integrity-check')");
+    }
+
+    @Test
+    void anIndexThatTheApplicationFillsIsRebuiltOnlyIfItHasAllRows() throws IOException {
+        db.run(
+                "CREATE TABLE doc(id INTEGER PRIMARY KEY, body)",
+                "CREATE VIRTUAL TABLE f USING fts5(body, content=doc)",
+                "INSERT INTO doc VALUES(1, 'apple')",
+                "INSERT INTO f(f) VALUES('rebuild')");
+        String[] deletion = {"BEGIN", "DELETE FROM f WHERE rowid = 1", "DELETE FROM doc WHERE id = 1", "COMMIT"};
+        String script = db.script(db.run(deletion), Undo.WHOLE_ENTRY);
+        db.load(script);
+        assertThat(search("apple")).isEqualTo("1");
+
+        db.run("INSERT INTO doc VALUES(2, 'draft')");
+        long withDraft = db.run(deletion);
+
+        assertThatThrownBy(() -> db.load(script)).hasMessageContaining("--except f");
+        assertThatThrownBy(() -> db.undo(withDraft)).hasMessageContaining("--except f");
+        assertThat(search("draft")).isEmpty();
+    }
+
+    @Test
+    void anIndexThatIsNewerThanTheEntryGetsTheRestoredRows() throws IOException {
+        long wrong = db.run(
+                "CREATE TABLE doc(id INTEGER PRIMARY KEY, body)",
+                "INSERT INTO doc VALUES(1, 'apple')",
+                "DELETE FROM doc");
+        db.run(
+                "CREATE VIRTUAL TABLE f USING fts5(body)",
+                "CREATE TRIGGER begin AFTER INSERT ON doc BEGIN INSERT INTO f(rowid, body) VALUES(new.id, new.body); END");
+
+        assertThat(db.undo(wrong)).isEmpty();
+
+        assertThat(search("apple")).isEqualTo("1");
+    }
+
+    @Test
+    void aTotalCountsTheRestoredRowsAndLaterOnesButNotTheSkipped() throws IOException {
+        db.run(
+                "CREATE TABLE invoice(id INTEGER PRIMARY KEY, total)",
+                "CREATE TABLE line(id INTEGER PRIMARY KEY, invoice REFERENCES invoice, amount)",
+                "CREATE TRIGGER added AFTER INSERT ON line BEGIN UPDATE invoice SET total = total + new.amount WHERE id = new.invoice; END",
+                "CREATE TRIGGER gone AFTER DELETE ON line BEGIN UPDATE invoice SET total = total - old.amount WHERE id = old.invoice; END",
+                "INSERT INTO invoice VALUES(1, 0)",
+                "INSERT INTO line VALUES(1, 1, 1), (2, 1, 20)");
+        long wrong = db.run("DELETE FROM line");
+        db.run("INSERT INTO line VALUES(1, 1, 300)");
+
+        assertThat(db.undo(wrong)).singleElement().asString().contains("line (id=1)");
+
+        assertThat(db.rows("SELECT total FROM invoice")).isEqualTo("320");
+    }
+}
