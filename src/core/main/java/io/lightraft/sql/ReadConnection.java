@@ -202,7 +202,7 @@ final class ReadConnection extends ProgressHandler {
     }
 
     private void streamLimited(Statement statement, QueryCost cost, ResultSink sink) throws IOException, SQLException {
-        try (LengthLimit limit = new LengthLimit(connection, limits, cost.values())) {
+        try (LengthLimit limit = LengthLimit.forValues(connection, limits, cost.values())) {
             try {
                 stream(statement, sink);
             } catch (SQLException e) {

@@ -26,6 +26,7 @@ import io.lightraft.sql.watchdog.Watchdog;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
@@ -204,12 +205,21 @@ final class TransactionConnection {
 
     private StatementResult watchedWrite(RecordedStatement recorded, Execution write)
             throws SQLException, CommandExecutor.TransactionLost {
-        if (!SnippetLimit.appliesTo(recorded.statement().sql())) {
+        if (!cost(recorded).callsSnippet()) {
             return watched(write);
         }
-        try (SnippetLimit limit = new SnippetLimit(writer.connection())) {
-            return limit.check(watched(write));
+        try (LengthLimit limit = LengthLimit.forSnippets(writer.connection())) {
+            StatementResult result = watched(write);
+            Optional<StatementResult.Failed> violation = limit.violation(result);
+            if (violation.isPresent()) { // the statement must stay out of the log, where it has no such limit
+                throw new CommandExecutor.TransactionLost(violation.get());
+            }
+            return result;
         }
+    }
+
+    private QueryCost cost(RecordedStatement recorded) {
+        return analyzer.schema().cost(recorded.statement().sql());
     }
 
     /** See {@link CommandExecutor#failsAlone}. */
@@ -242,12 +252,14 @@ final class TransactionConnection {
 
     private StatementResult readWithinLengthLimit(RecordedStatement recorded)
             throws SQLException, CommandExecutor.TransactionLost {
-        QueryCost cost = analyzer.schema().cost(recorded.statement().sql());
+        QueryCost cost = cost(recorded);
         if (cost.isOrdinary()) {
             return executor.read(recorded);
         }
-        try (LengthLimit limit = new LengthLimit(writer.connection(), limits, cost.values())) {
-            return limit.explain(executor.read(recorded));
+        try (LengthLimit limit = LengthLimit.forValues(writer.connection(), limits, cost.values())) {
+            StatementResult result = executor.read(recorded);
+            Optional<StatementResult.Failed> violation = limit.violation(result);
+            return violation.isPresent() ? violation.get() : result;
         }
     }
 

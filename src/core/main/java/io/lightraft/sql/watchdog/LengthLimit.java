@@ -5,52 +5,66 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.guard.LongTexts;
 import java.sql.SQLException;
+import java.util.Optional;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 import org.sqlite.SQLiteLimits;
 
 /**
- * Lowers a connection's length limit, until it is closed, for a query that may hold many values at once. SQLite can't
- * be interrupted while it computes one row, so the watchdog would come too late.
+ * Lowers a connection's length limit until it is closed. SQLite can't be interrupted while it computes one row, so for
+ * some statements the watchdog would come too late.
  */
 public final class LengthLimit implements AutoCloseable {
 
     private static final int ID = SQLiteLimits.SQLITE_LIMIT_LENGTH.getId();
     private static final int MIN_VALUE_BYTES = 256 << 10;
+    private static final int MAX_SNIPPET_BYTES = 100_000;
 
     private final SQLiteConnection connection;
-    private final int values;
     private final int usual;
-    private final int lower;
+    private final boolean isLowered;
+    private final String message;
 
-    public LengthLimit(SQLiteConnection connection, ClusterLimits limits, int values) throws SQLException {
+    private LengthLimit(SQLiteConnection connection, long maxBytes, String reason) throws SQLException {
         this.connection = connection;
-        this.values = values;
         usual = connection.getDatabase().limit(ID, -1);
+        isLowered = maxBytes < usual;
+        message = "string or blob too big: " + reason;
+        connection.getDatabase().limit(ID, (int) Math.min(usual, maxBytes));
+    }
+
+    /** Limits a query that may hold that many values at once, so that they fit into memory. */
+    public static LengthLimit forValues(SQLiteConnection connection, ClusterLimits limits, int values)
+            throws SQLException {
         // Twice the budget, because the estimate also counts values that are short or freed early.
-        long share = 2 * MemoryBudget.bytes(limits) / Math.max(1, values);
-        lower = (int) Math.min(usual, Math.max(MIN_VALUE_BYTES, share));
-        connection.getDatabase().limit(ID, lower);
+        long share = Math.max(MIN_VALUE_BYTES, 2 * MemoryBudget.bytes(limits) / Math.max(1, values));
+        return new LengthLimit(
+                connection,
+                share,
+                "this query may hold " + values + " values at once, so each is limited to " + share
+                        + " bytes. Split the query, or raise -Xmx.");
+    }
+
+    /** Limits a write that calls snippet(), which could otherwise keep the node from applying entries for minutes. */
+    public static LengthLimit forSnippets(SQLiteConnection connection) throws SQLException {
+        return new LengthLimit(
+                connection,
+                MAX_SNIPPET_BYTES,
+                "a write that calls snippet() can't handle values of more than " + MAX_SNIPPET_BYTES
+                        + " bytes. Select the snippet first, and pass it as a parameter");
     }
 
     /** Returns the error to report instead of SQLite's. */
     public SQLException explain(SQLException e) {
-        return lower < usual && LongTexts.isTooLong(e)
-                ? new SQLiteException(message(), SQLiteErrorCode.SQLITE_TOOBIG)
-                : e;
+        return isLowered && LongTexts.isTooLong(e) ? new SQLiteException(message, SQLiteErrorCode.SQLITE_TOOBIG) : e;
     }
 
-    /** Returns the result to report instead of SQLite's. */
-    public StatementResult explain(StatementResult result) {
-        return lower < usual && result instanceof StatementResult.Failed failed && failed.code() == SqlErrors.TOO_BIG
-                ? new StatementResult.Failed(failed.code(), message())
-                : result;
-    }
-
-    private String message() {
-        return "string or blob too big: this query may hold " + values + " values at once, so each is limited to "
-                + lower + " bytes. Split the query, or raise -Xmx.";
+    /** Returns the failure to report instead of a result, if the statement has exceeded this limit. */
+    public Optional<StatementResult.Failed> violation(StatementResult result) {
+        return isLowered && result instanceof StatementResult.Failed failed && failed.code() == SqlErrors.TOO_BIG
+                ? Optional.of(new StatementResult.Failed(failed.code(), message))
+                : Optional.empty();
     }
 
     @Override

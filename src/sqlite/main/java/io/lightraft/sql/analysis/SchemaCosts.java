@@ -10,7 +10,7 @@ import java.util.Map;
 /** The {@link QueryCost} of statements, with what the views and tables of one schema add to it. Thread-safe. */
 final class SchemaCosts {
 
-    private static final QueryCost SLOW_CALL = new QueryCost(0, true);
+    private static final QueryCost SLOW_CALL = new QueryCost(0, true, false);
 
     private final SchemaCatalog catalog;
     private final TextCache<QueryCost> statements = new TextCache<>();

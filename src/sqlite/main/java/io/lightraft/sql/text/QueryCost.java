@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values how many long values it may hold at once
  * @param slowCall whether it has a call that may take minutes by itself
+ * @param callsSnippet whether its own text calls snippet(), whose time is quadratic in a document's matches
  */
-public record QueryCost(int values, boolean slowCall) {
+public record QueryCost(int values, boolean slowCall, boolean callsSnippet) {
 
-    public static final QueryCost NONE = new QueryCost(0, false);
+    public static final QueryCost NONE = new QueryCost(0, false, false);
 
     /** A query that computes more values per row may take seconds between two checks for an interrupt. */
     private static final int MAX_ORDINARY_VALUES = 16;
@@ -33,6 +34,8 @@ public record QueryCost(int values, boolean slowCall) {
     private static final Set<String> SLOW = Stream.concat(
                     FULL_TEXT_FUNCTIONS.stream(), Stream.of("match", "json_patch", "jsonb_patch"))
             .collect(Collectors.toUnmodifiableSet());
+
+    private static final List<String> BEFORE_TABLE = List.of("INTO", "TABLE", "EXISTS", "ON", "REFERENCES", "WITH");
 
     /** Words that may precede a parenthesis without computing a text or blob. */
     private static final Set<String> NO_VALUE =
@@ -71,7 +74,21 @@ public record QueryCost(int values, boolean slowCall) {
             }
             token = next;
         }
-        return new QueryCost((int) Math.min(MAX_VALUES, computed + bars / 2 + copies), slow);
+        return new QueryCost((int) Math.min(MAX_VALUES, computed + bars / 2 + copies), slow, slow && callsSnippet(sql));
+    }
+
+    /** A table may have that name too, and be followed by its columns. */
+    private static boolean callsSnippet(String sql) {
+        List<Token> tokens = SqlLexer.tokens(sql);
+        for (int i = 1; i + 1 < tokens.size(); i++) {
+            Token before = tokens.get(i - 1);
+            boolean isCall =
+                    tokens.get(i).isWord("SNIPPET") && tokens.get(i + 1).isOther('(');
+            if (isCall && !before.isOther('.') && BEFORE_TABLE.stream().noneMatch(before::isWord)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether a table's definition calls a function that may take minutes. */
