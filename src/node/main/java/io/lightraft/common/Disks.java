@@ -41,10 +41,12 @@ public final class Disks {
 
     /** Returns how many bytes this process can still use on the disk of an existing file or directory. */
     public static long freeBytes(Path path) throws IOException {
-        return Files.getFileStore(path).getUsableSpace();
+        // Finding the file store reads the table of mounts, but only that tells a full disk from an error.
+        long bytes = freeBytesOrZero(path);
+        return bytes > 0 ? bytes : Files.getFileStore(path).getUsableSpace();
     }
 
-    /** Like {@link #freeBytes}, but cheaper, and 0 if the answer is unknown. */
+    /** Like {@link #freeBytes}, but 0 if the answer is unknown. */
     public static long freeBytesOrZero(Path path) {
         return path.toFile().getUsableSpace();
     }
