@@ -130,6 +130,7 @@ public final class SqliteConnections {
 
     public static SQLiteConnection open(String file, SQLiteConfig config) throws SQLException {
         config.setGetGeneratedKeys(false);
+        config.setOpenMode(SQLiteOpenMode.NOMUTEX); // the driver locks the connection around each call
         config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
         SQLiteConnection connection =
                 new org.sqlite.jdbc4.JDBC4Connection("jdbc:sqlite:" + file, file, config.toProperties());
