@@ -15,7 +15,6 @@ import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.RequestKey;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlText.Kind;
-import io.lightraft.sql.transaction.TransactionClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -215,7 +214,7 @@ public final class Session {
     @Nullable
     IdempotencyKey takeKey() {
         try {
-            return key == null ? null : TransactionClient.keyOfCommit(key.take());
+            return key == null ? null : IdempotencyKey.ofCommit(key.take());
         } catch (IllegalArgumentException e) {
             throw new ReplicaException.Rejected(String.valueOf(e.getMessage()));
         }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CommitKeyTests {
 
     private static final Duration LONG = Duration.ofSeconds(30);
-    private static final IdempotencyKey KEY = TransactionClient.keyOfCommit("jdbc:1");
+    private static final IdempotencyKey KEY = IdempotencyKey.ofCommit("jdbc:1");
 
     @TempDir
     Path directory;
@@ -95,7 +95,7 @@ class CommitKeyTests {
     @Test
     void whereOthersHavePushedItOutItIsUnknown() throws SQLException {
         begun().commit(KEY, Deadline.in(LONG), LONG);
-        begun().commit(TransactionClient.keyOfCommit("jdbc:2"), Deadline.in(LONG), LONG);
+        begun().commit(IdempotencyKey.ofCommit("jdbc:2"), Deadline.in(LONG), LONG);
         try (WriteConnection writer = new WriteConnection(node.machine.file(), ClusterLimits.DEFAULT)) {
             writer.execute("DELETE FROM _lightraft_recent_keys WHERE key = 'jdbc:1'");
         }
@@ -108,7 +108,7 @@ class CommitKeyTests {
      */
     @Test
     void oneThatNeverCameIsKnownNotToHaveOnABusyClusterToo() throws SQLException {
-        begun().commit(TransactionClient.keyOfCommit("jdbc:2"), Deadline.in(LONG), LONG);
+        begun().commit(IdempotencyKey.ofCommit("jdbc:2"), Deadline.in(LONG), LONG);
         try (WriteConnection writer = new WriteConnection(node.machine.file(), ClusterLimits.DEFAULT)) {
             writer.execute("UPDATE _lightraft_recent_keys SET number = 20000, clock_millis = clock_millis - "
                     + (IdempotencyStore.SHORT_LIFETIME_MILLIS - 1_000));
@@ -124,8 +124,7 @@ class CommitKeyTests {
 
     @Test
     void aKeyThatIsNoneIsRefused() {
-        assertThatThrownBy(() -> TransactionClient.keyOfCommit(" "))
-                .hasMessageContaining("the idempotency key is empty");
+        assertThatThrownBy(() -> IdempotencyKey.ofCommit(" ")).hasMessageContaining("the idempotency key is empty");
     }
 
     private void write(IdempotencyKey key) {

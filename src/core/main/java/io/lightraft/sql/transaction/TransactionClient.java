@@ -118,7 +118,7 @@ public final class TransactionClient implements TransactionEnvironment {
             throws IOException {
         // A heavy write gets its own thread, so that its caller can give up if it hangs.
         if (host.equals(nodeId) && request.options().purpose() == Purpose.INTERACTIVE) {
-            return here.handle(nodeId, request);
+            return here.handleLocal(nodeId, request);
         }
         Deadline deadline = Deadline.in(timeout);
         Deadline withoutLeader = Deadline.in(request.timeout()); // the limit while no leader is known
@@ -178,16 +178,6 @@ public final class TransactionClient implements TransactionEnvironment {
     @Override
     public boolean catchUp(Duration timeout) {
         return applied(Command.Write.EMPTY, timeout) != null;
-    }
-
-    /**
-     * Returns the key that identifies a COMMIT when its client asks for the outcome later.
-     *
-     * @param text chosen by the client, for this COMMIT alone
-     * @throws IllegalArgumentException if the text is empty or too long
-     */
-    public static IdempotencyKey keyOfCommit(String text) {
-        return new IdempotencyKey(IdempotencyKey.of(text, List.of(), true).text(), "");
     }
 
     /**

@@ -194,6 +194,15 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         return answer(served, request.within(deadline.remaining()));
     }
 
+    /** Answers a session of this node. That reply can't get lost, so the transaction is forgotten once it is committed. */
+    TransactionReply handleLocal(NodeId self, TransactionRequest request) {
+        TransactionReply reply = handle(self, request);
+        if (reply.status() == Status.COMMITTED) {
+            answered.remove(request.transaction());
+        }
+        return reply;
+    }
+
     private TransactionReply answer(ServedTransaction served, TransactionRequest request) {
         TransactionReply reply = background.answer(served, request);
         if (request.kind() == TransactionRequest.Kind.COMMIT && served.isSettled()) {

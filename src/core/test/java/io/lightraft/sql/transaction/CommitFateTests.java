@@ -48,7 +48,7 @@ class CommitFateTests {
             String text = UUID.randomUUID().toString();
             return switch (this) {
                 case NONE -> null;
-                case OF_COMMIT -> TransactionClient.keyOfCommit(text);
+                case OF_COMMIT -> IdempotencyKey.ofCommit(text);
                 case OF_WRITE -> IdempotencyKey.of(text, List.of(), true);
             };
         }

@@ -26,6 +26,23 @@ public record IdempotencyKey(String text, String requestHash) {
      * @throws IllegalArgumentException if the text is empty or too long, or the statements can't be encoded
      */
     public static IdempotencyKey of(String text, List<Statement> statements, boolean atomic) {
+        check(text);
+        byte[] request =
+                CommandCodec.encode(new Command.Write(statements, atomic ? Command.Mode.ATOMIC : Command.Mode.EACH));
+        return new IdempotencyKey(text, HexFormat.of().formatHex(Sha256.begin().digest(request), 0, HASH_BYTES));
+    }
+
+    /**
+     * Creates the key by which a client can ask for the outcome of a COMMIT later.
+     *
+     * @throws IllegalArgumentException if the text is empty or too long
+     */
+    public static IdempotencyKey ofCommit(String text) {
+        check(text);
+        return new IdempotencyKey(text, "");
+    }
+
+    private static void check(String text) {
         if (text.isBlank()) {
             throw new IllegalArgumentException("the idempotency key is empty. Nothing was done; send a unique one.");
         }
@@ -33,9 +50,6 @@ public record IdempotencyKey(String text, String requestHash) {
             throw new IllegalArgumentException("the idempotency key is longer than " + MAX_BYTES
                     + " bytes. Nothing was done; a random UUID is long enough.");
         }
-        byte[] request =
-                CommandCodec.encode(new Command.Write(statements, atomic ? Command.Mode.ATOMIC : Command.Mode.EACH));
-        return new IdempotencyKey(text, HexFormat.of().formatHex(Sha256.begin().digest(request), 0, HASH_BYTES));
     }
 
     /** Returns the key under which the fate of an interactive transaction can be looked up. */
