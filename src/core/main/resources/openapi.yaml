@@ -35,6 +35,7 @@ paths:
         - $ref: "#/components/parameters/associative"
         - $ref: "#/components/parameters/blob_array"
         - $ref: "#/components/parameters/pretty"
+        - $ref: "#/components/parameters/error_codes"
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
         $ref: "#/components/requestBodies/Statements"
@@ -63,6 +64,7 @@ paths:
         - $ref: "#/components/parameters/qualify_columns"
         - $ref: "#/components/parameters/blob_array"
         - $ref: "#/components/parameters/pretty"
+        - $ref: "#/components/parameters/error_codes"
         - $ref: "#/components/parameters/excel"
         - $ref: "#/components/parameters/exact"
         - $ref: "#/components/parameters/noheaders"
@@ -85,6 +87,7 @@ paths:
         - $ref: "#/components/parameters/qualify_columns"
         - $ref: "#/components/parameters/blob_array"
         - $ref: "#/components/parameters/pretty"
+        - $ref: "#/components/parameters/error_codes"
         - $ref: "#/components/parameters/excel"
         - $ref: "#/components/parameters/exact"
         - $ref: "#/components/parameters/noheaders"
@@ -112,6 +115,7 @@ paths:
         - $ref: "#/components/parameters/qualify_columns"
         - $ref: "#/components/parameters/blob_array"
         - $ref: "#/components/parameters/pretty"
+        - $ref: "#/components/parameters/error_codes"
         - $ref: "#/components/parameters/idempotencyKey"
       requestBody:
         $ref: "#/components/requestBodies/Statements"
@@ -883,6 +887,12 @@ components:
       schema: { type: boolean }
       allowEmptyValue: true
       description: Adds the seconds that each statement took.
+    error_codes:
+      name: error_codes
+      in: query
+      schema: { type: boolean }
+      allowEmptyValue: true
+      description: Adds a code, such as SQLITE_CONSTRAINT_UNIQUE or OUTCOME_UNKNOWN, beside each error.
     associative:
       name: associative
       in: query
@@ -1282,8 +1292,10 @@ components:
               values: { type: array, items: { type: array } }
               rows: { type: [array, "null"], items: { type: object } }
               error: { type: string }
+              code: { type: string, description: Only with error_codes. }
               time: { type: number }
         error: { type: string }
+        code: { type: string, description: Only with error_codes. }
         time: { type: number }
         sequence_number: { type: integer, format: int64 }
     Role:

@@ -64,12 +64,7 @@ final class FeedReads implements FeedDatabase {
             }
             sink.endOfRows();
         } catch (FeedException e) {
-            int code = switch (e.reason()) {
-                case INVALID, GONE -> SqlErrors.ERROR;
-                case FORBIDDEN -> SqlErrors.READONLY;
-                case CANCELLED -> SqlErrors.INTERRUPT;
-            };
-            sink.failed(code, String.valueOf(e.getMessage()));
+            sink.failed(e.code(), String.valueOf(e.getMessage()));
         } catch (ReplicaException e) {
             if (!rows.begun) {
                 throw e;

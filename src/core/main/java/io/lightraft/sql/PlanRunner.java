@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Situation;
@@ -58,9 +59,7 @@ final class PlanRunner {
                 if (after != AfterFailure.NEXT_STRING || answers.next() == 0) {
                     throw e; // the request as a whole reports it
                 }
-                answers.failed(
-                        e instanceof ReplicaException.OutcomeUnknown ? SqlErrors.OUTCOME_UNKNOWN : SqlErrors.NOT_DONE,
-                        String.valueOf(e.getMessage()));
+                answers.failed(ErrorCode.of(e), String.valueOf(e.getMessage()));
             }
             if (after == AfterFailure.RETURN) {
                 return;

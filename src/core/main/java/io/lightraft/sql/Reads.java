@@ -153,7 +153,7 @@ final class Reads {
         }
         Duration age = replicator.leaderContactAge();
         if (age == null || age.compareTo(freshness) > 0) {
-            throw new ReplicaException.Rejected("stale read");
+            throw new ReplicaException.StaleRead();
         }
     }
 

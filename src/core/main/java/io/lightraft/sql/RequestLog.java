@@ -4,6 +4,7 @@ import io.lightraft.common.DurationStats;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.api.UserLimits;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -63,7 +64,7 @@ public final class RequestLog {
         UNKNOWN;
 
         static Outcome of(int errorCode) {
-            return switch (errorCode) {
+            return switch (ErrorCode.general(errorCode)) {
                 case SqlErrors.NOT_DONE,
                         SqlErrors.BUSY,
                         SqlErrors.BUSY_SNAPSHOT,

@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.plan.ParsedStatement;
@@ -68,7 +69,8 @@ final class StatementRouter {
         }
         String readOnly = statement.locks() ? whyReadOnly(call.session()) : null;
         if (readOnly != null) {
-            answers.failed(SqlErrors.READONLY, READ_ONLY + readOnly + ", and FOR UPDATE takes the write lock");
+            answers.failed(
+                    readOnlyCode(call.session()), READ_ONLY + readOnly + ", and FOR UPDATE takes the write lock");
         } else {
             transactions.within(call, Step.of(statement), answers);
         }
@@ -77,7 +79,7 @@ final class StatementRouter {
     private void write(RequestContext call, ParsedStatement statement, AnswerCounter answers) throws IOException {
         String readOnly = whyReadOnly(call.session());
         if (readOnly != null) {
-            answers.failed(SqlErrors.READONLY, READ_ONLY + readOnly);
+            answers.failed(readOnlyCode(call.session()), READ_ONLY + readOnly);
         } else if (call.session().isInTransaction()) {
             transactions.within(call, Step.of(statement), answers);
         } else if (statement.kind() == Kind.TEMPORARY) {
@@ -92,7 +94,7 @@ final class StatementRouter {
                 && statement.control().kind() == TransactionControl.Kind.BEGIN_IMMEDIATE;
         String readOnly = takesLock ? whyReadOnly(call.session()) : null;
         if (readOnly != null) {
-            answers.failed(SqlErrors.READONLY, READ_ONLY + readOnly);
+            answers.failed(readOnlyCode(call.session()), READ_ONLY + readOnly);
         } else {
             transactions.control(call, Step.of(statement), answers);
         }
@@ -130,6 +132,10 @@ final class StatementRouter {
 
     boolean mayWrite(Session session) {
         return whyReadOnly(session) == null;
+    }
+
+    private static int readOnlyCode(Session session) {
+        return session.isReadOnly() ? ErrorCode.READ_ONLY_USER.refine(SqlErrors.READONLY) : SqlErrors.READONLY;
     }
 
     private @Nullable String whyReadOnly(Session session) {

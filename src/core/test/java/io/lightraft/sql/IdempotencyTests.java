@@ -13,6 +13,7 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Commands;
 import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Changed;
@@ -20,7 +21,6 @@ import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.command.StatementResult.Rows;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.WriteConnection;
-import io.lightraft.sql.table.IdempotencyStore;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -153,7 +153,7 @@ class IdempotencyTests {
             assertThat(apply(other).get(0))
                     .singleElement()
                     .isInstanceOfSatisfying(
-                            Failed.class, failed -> assertThat(failed.code()).isEqualTo(IdempotencyStore.REUSED));
+                            Failed.class, failed -> assertThat(failed.code()).isEqualTo(SqlErrors.KEY_REUSED));
         }
         assertThat(rows("t")).isEqualTo(1);
         List<Statement> one = List.of(new Statement("INSERT INTO t(v) VALUES(?)", List.of(1L), Map.of()));

@@ -10,8 +10,8 @@ import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.table.IdempotencyStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -144,7 +144,7 @@ class RepeatedRequestsTests {
         assertThat(request(new Session(), "k", request)).noneMatch(line -> line.contains("failed"));
         assertThat(request(new Session(), "k", request))
                 .hasSize(request.length)
-                .allMatch(line -> line.startsWith("failed " + IdempotencyStore.NOT_KEPT));
+                .allMatch(line -> line.startsWith("failed " + SqlErrors.RESULT_NOT_KEPT));
     }
 
     /** Each node answers these statements differently, so their results can't be stored with the key. */

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc;
 
+import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.hrana.NodeException;
 import io.lightraft.jdbc.hrana.RefusedException;
 import io.lightraft.jdbc.hrana.ServerError;
@@ -56,6 +57,15 @@ final class Errors {
     }
 
     static SQLException of(ServerError error) {
+        SQLException exception = classify(error);
+        ErrorCause cause = error.cause();
+        if (cause != null) {
+            cause.attachTo(exception);
+        }
+        return exception;
+    }
+
+    private static SQLException classify(ServerError error) {
         String name = error.code().replaceFirst("^SQLITE_", "");
         int code = PRIMARY.indexOf(name) + 1;
         String message = error.message();

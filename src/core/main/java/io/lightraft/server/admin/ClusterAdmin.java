@@ -109,28 +109,32 @@ public final class ClusterAdmin {
     /** Removes a named consumer of the change feed, and returns it; null if there is none. */
     public FeedReport.@Nullable Consumer removeConsumer(String name, Duration timeout) {
         Deadline deadline = Deadline.in(timeout);
-        while (true) {
-            FeedReport.Consumer found = changes(timeout).consumers().stream()
-                    .filter(consumer -> consumer.name().equals(name))
-                    .findAny()
-                    .orElse(null);
-            if (found == null) {
-                return null;
-            }
+        FeedReport.Consumer found = consumer(name, timeout);
+        while (found != null) {
             try (SqlSession sql = new SqlSession(database, new ReadOptions(ReadLevel.LINEARIZABLE, null, timeout))) {
                 sql.run("PRAGMA consumed='" + found.name() + " " + found.position() + " -'");
                 return found;
             } catch (SqlFailure e) {
-                boolean moved = String.valueOf(e.getMessage()).contains("position has moved");
-                if (!moved || deadline.hasPassed()) {
-                    throw new ReplicaException.Rejected(
-                            moved
-                                    ? "the consumer can't be removed while it is processing changes. Stop it,"
-                                            + " then retry."
-                                    : String.valueOf(e.getMessage()));
+                // Under older rules the failure has no code for its cause, so look whether the consumer has moved.
+                FeedReport.Consumer now = consumer(name, timeout);
+                if (now != null && now.position().equals(found.position())) {
+                    throw new ReplicaException.Rejected(String.valueOf(e.getMessage()));
                 }
+                if (now != null && deadline.hasPassed()) {
+                    throw new ReplicaException.Rejected(
+                            "the consumer can't be removed while it is processing changes. Stop it, then retry.");
+                }
+                found = now;
             }
         }
+        return null;
+    }
+
+    private FeedReport.@Nullable Consumer consumer(String name, Duration timeout) {
+        return changes(timeout).consumers().stream()
+                .filter(consumer -> consumer.name().equals(name))
+                .findAny()
+                .orElse(null);
     }
 
     Snapshot takeSnapshot(Duration timeout) {

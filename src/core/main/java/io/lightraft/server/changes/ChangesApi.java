@@ -9,6 +9,8 @@ import io.lightraft.server.access.User;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.server.access.UsersUnknownException;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.command.ErrorCode;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.feed.read.FeedClient;
 import io.lightraft.sql.feed.read.FeedException;
@@ -57,16 +59,18 @@ public record ChangesApi(ChangeFeed feed, Login login, ClientWatch clients, Dura
             answer(request, client, out);
         } catch (FeedException e) {
             int status = switch (e.reason()) {
-                case INVALID -> HttpServletResponse.SC_BAD_REQUEST;
+                case INVALID, UPGRADE_PENDING -> HttpServletResponse.SC_BAD_REQUEST;
                 case GONE -> HttpServletResponse.SC_GONE;
                 case FORBIDDEN -> HttpServletResponse.SC_FORBIDDEN;
                 case CANCELLED -> HttpServletResponse.SC_SERVICE_UNAVAILABLE;
             };
-            out.fail(status, String.valueOf(e.getMessage()));
+            out.fail(status, ErrorCode.nameOf(e.code()), String.valueOf(e.getMessage()));
         } catch (LoggedOut e) {
-            out.fail(HttpServletResponse.SC_UNAUTHORIZED, String.valueOf(e.getMessage()));
+            out.fail(HttpServletResponse.SC_UNAUTHORIZED, "UNAUTHORIZED", String.valueOf(e.getMessage()));
         } catch (ReplicaException | UsersUnknownException e) {
-            out.fail(HttpServletResponse.SC_SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
+            int code = e instanceof ReplicaException known ? ErrorCode.of(known) : SqlErrors.NOT_DONE;
+            out.fail(
+                    HttpServletResponse.SC_SERVICE_UNAVAILABLE, ErrorCode.nameOf(code), String.valueOf(e.getMessage()));
         }
     }
 

@@ -47,11 +47,12 @@ final class EventWriter {
     }
 
     /** Ends the response with an error: as its status, or as its last line once it has begun. */
-    void fail(int status, String message) throws IOException {
+    void fail(int status, String code, String message) throws IOException {
         StringBuilder json = new StringBuilder("{");
         text(json, "op", "error");
         raw(json, "status", status);
         text(json, "error", message);
+        text(json, "code", code);
         boolean temporary = status == HttpServletResponse.SC_SERVICE_UNAVAILABLE;
         // An EventSource gives up for good at any status but 200.
         if (begun || events && temporary) {

@@ -4,6 +4,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.BodyReader;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -14,16 +15,11 @@ import tools.jackson.core.JsonGenerator;
  * An error in the form that Hrana's clients read.
  *
  * @param code what programs tell errors apart by: the name of SQLite's primary result code, or one of our own
- * @param extendedCode the name of SQLite's extended result code; null if there is none
+ * @param extendedCode the name of SQLite's extended result code, or of an {@link ErrorCode}; null if there is none
  */
 public record HranaError(
         String message, String code, @Nullable String extendedCode) {
 
-    /** The code for requests of which nothing was done, so that they can be repeated. */
-    private static final String BUSY = "SQLITE_BUSY";
-
-    private static final String UNKNOWN = "OUTCOME_UNKNOWN";
-    private static final String BLOCKED = "BLOCKED";
     private static final Logger log = LoggerFactory.getLogger(HranaError.class);
 
     HranaError(String message, String code) {
@@ -31,15 +27,15 @@ public record HranaError(
     }
 
     static HranaError busy(String message) {
-        return new HranaError(message, BUSY);
+        return of(SqlErrors.NOT_DONE, message);
     }
 
     static HranaError unknown(String message) {
-        return new HranaError(message, UNKNOWN);
+        return of(SqlErrors.OUTCOME_UNKNOWN, message);
     }
 
     static HranaError blocked(String message) {
-        return new HranaError(message, BLOCKED);
+        return of(SqlErrors.REFUSED, message);
     }
 
     static HranaError tooLong(BodyReader.BodyTooLongException failure) {
@@ -47,22 +43,14 @@ public record HranaError(
     }
 
     static HranaError ofArguments(String message) {
-        return new HranaError(message, "ARGS_INVALID");
+        return of(SqlErrors.RANGE, message);
     }
 
     /** Converts an error code of the engine, with its message. */
     static HranaError of(int code, String message) {
-        return switch (code) {
-            case SqlErrors.REFUSED -> blocked(message);
-            case SqlErrors.NOT_DONE -> busy(message);
-            case SqlErrors.OUTCOME_UNKNOWN -> unknown(message);
-            case SqlErrors.TIMED_OUT -> new HranaError(message, SqlErrors.name(SqlErrors.INTERRUPT));
-            case SqlErrors.RANGE -> ofArguments(message);
-            default ->
-                code > 0xFF
-                        ? new HranaError(message, SqlErrors.name(code & 0xFF), SqlErrors.name(code))
-                        : new HranaError(message, SqlErrors.name(code));
-        };
+        String general = ErrorCode.generalNameOf(code);
+        String specific = ErrorCode.nameOf(code);
+        return new HranaError(message, general, specific.equals(general) ? null : specific);
     }
 
     /** Converts an exception of the engine. */
@@ -72,14 +60,10 @@ public record HranaError(
             return known.error();
         } else if (failure instanceof SqlFailure statement) {
             return of(statement.code(), message);
-        } else if (failure instanceof ReplicaException.OutcomeUnknown) {
-            return unknown(message);
-        } else if (failure instanceof ReplicaException.Rejected) {
-            return blocked(message);
-        } else if (failure instanceof ReplicaException) {
-            return busy(message);
+        } else if (failure instanceof ReplicaException replica) {
+            return of(ErrorCode.of(replica), message);
         } else if (failure instanceof KeyReusedException) {
-            return new HranaError(message, "IDEMPOTENCY_KEY_REUSED");
+            return new HranaError(message, ErrorCode.nameOf(SqlErrors.KEY_REUSED));
         }
         log.error("A statement failed unexpectedly", failure);
         return unknown("outcome unknown: internal error while running the statement. See the node's log.");

@@ -7,6 +7,7 @@ import io.lightraft.sql.api.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,14 +82,13 @@ record RequestOptions(ReadOptions reading, boolean driver) {
         }
     }
 
+    /** The driver gets the cause as the code itself if another node may run the request. */
     HranaError error(RuntimeException failure) {
-        String code = !driver ? null : code(failure);
-        return code == null ? HranaError.of(failure) : new HranaError(String.valueOf(failure.getMessage()), code);
-    }
-
-    private static @Nullable String code(RuntimeException failure) {
-        return failure instanceof ReplicaException.NoLeader
-                ? "NO_LEADER"
-                : failure instanceof ReplicaException.Stopped ? "NODE_STOPPED" : null;
+        boolean isOfThisNode =
+                failure instanceof ReplicaException.NoLeader || failure instanceof ReplicaException.Stopped;
+        HranaError error = HranaError.of(failure);
+        return driver && isOfThisNode
+                ? new HranaError(error.message(), Objects.requireNonNull(error.extendedCode()))
+                : error;
     }
 }

@@ -6,6 +6,7 @@ import io.lightraft.server.format.OutputMode;
 import io.lightraft.server.format.RowWriter;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -118,9 +119,9 @@ final class CsvReply implements ResultSink {
     @Override
     public void failed(int code, String message) {
         if (failure == null) {
-            failure = code == SqlErrors.NOT_DONE
-                    ? new HttpError(HttpServletResponse.SC_SERVICE_UNAVAILABLE, message)
-                    : HttpError.badRequest(message);
+            boolean mayPass = ErrorCode.general(code) == SqlErrors.NOT_DONE;
+            int status = mayPass ? HttpServletResponse.SC_SERVICE_UNAVAILABLE : HttpServletResponse.SC_BAD_REQUEST;
+            failure = new HttpError(status, code, message);
         }
     }
 }

@@ -23,7 +23,7 @@ record ImportEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.En
 
     private record Progress(String progress) {}
 
-    private record Failure(String error) {}
+    private record Failure(String error, String code) {}
 
     @Override
     public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
@@ -38,7 +38,7 @@ record ImportEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.En
                                 ? HttpServletResponse.SC_INTERNAL_SERVER_ERROR
                                 : Replies.status(e));
             }
-            writeLine(response, new Failure(Replies.message(e)));
+            writeLine(response, new Failure(Replies.message(e), Replies.code(e)));
         }
     }
 

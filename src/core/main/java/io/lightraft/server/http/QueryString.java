@@ -90,7 +90,8 @@ final class QueryString {
     }
 
     ReplyFormat format() {
-        return new ReplyFormat(has("timings"), has("associative"), has("blob_array"), has("pretty"));
+        return new ReplyFormat(
+                has("timings"), has("associative"), has("blob_array"), has("pretty"), has("error_codes"));
     }
 
     private void check() {

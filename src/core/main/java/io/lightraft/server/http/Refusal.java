@@ -18,6 +18,7 @@ final class Refusal {
      */
     static boolean send(HttpServletResponse response, int status, String code, String message) throws IOException {
         response.setStatus(status);
+        response.setHeader(Replies.CODE_HEADER, code);
         response.setContentType("application/json");
         response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(new Body(message, message, code)));
         return false;

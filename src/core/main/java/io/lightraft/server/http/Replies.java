@@ -5,6 +5,9 @@ import io.lightraft.server.BodyReader;
 import io.lightraft.server.http.result.ReplyFormat;
 import io.lightraft.server.http.result.ResultWriter;
 import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.command.ErrorCode;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult.Failed;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /** Writes replies in their two forms: results as JSON, and a status with text. */
 final class Replies {
+
+    /** The header with the code of an error that a status reports. */
+    static final String CODE_HEADER = "Lightraft-Error-Code";
 
     private static final Logger log = LoggerFactory.getLogger(Replies.class);
 
@@ -37,7 +43,7 @@ final class Replies {
             results.finish(null);
         } catch (ReplicaException.Rejected e) {
             // A stale read, which rqlite's clients know as an error of the envelope. Nothing was read yet.
-            results.finish(message(e));
+            results.finish(asResult(e));
         } catch (RuntimeException e) {
             if (!response.isCommitted()) {
                 throw e;
@@ -45,7 +51,7 @@ final class Replies {
             if (!(e instanceof ReplicaException)) {
                 log.error("A query failed unexpectedly", e);
             }
-            results.finish(message(e));
+            results.finish(asResult(e));
         }
     }
 
@@ -62,6 +68,7 @@ final class Replies {
         if (status == HttpServletResponse.SC_INTERNAL_SERVER_ERROR) {
             log.error("A request failed unexpectedly", failure);
         }
+        response.setHeader(CODE_HEADER, code(failure));
         if (failure instanceof ReplicaException.Busy) {
             response.setHeader("Retry-After", "1");
         }
@@ -79,6 +86,22 @@ final class Replies {
     static String message(RuntimeException failure) {
         String message = failure.getMessage();
         return message == null ? failure.getClass().getSimpleName() : message;
+    }
+
+    private static Failed asResult(RuntimeException failure) {
+        int code = failure instanceof ReplicaException known ? ErrorCode.of(known) : SqlErrors.ERROR;
+        return new Failed(code, message(failure));
+    }
+
+    static String code(RuntimeException failure) {
+        if (failure instanceof HttpError error) {
+            return error.code();
+        } else if (failure instanceof BodyReader.BodyTooLongException) {
+            return "REQUEST_TOO_LONG";
+        } else if (failure instanceof ReplicaException known) {
+            return ErrorCode.nameOf(ErrorCode.of(known));
+        }
+        return "HTTP_" + status(failure);
     }
 
     static int status(RuntimeException failure) {

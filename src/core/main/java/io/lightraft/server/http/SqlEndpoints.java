@@ -12,7 +12,9 @@ import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.plan.ParsedRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -46,8 +48,6 @@ final class SqlEndpoints {
     private static final Logger log = LoggerFactory.getLogger(SqlEndpoints.class);
     private static final String KEY_HEADER = "Idempotency-Key";
     private static final int UNPROCESSABLE = 422;
-    /** The code of errors that SQLite has no code for. */
-    private static final int NO_CODE = -1;
 
     private interface Work {
         void callEngine(Session session, ResultSink sink) throws IOException;
@@ -126,25 +126,26 @@ final class SqlEndpoints {
         String key = key(request);
         ResultWriter results = Replies.writer(response, query.format(), false, false);
         WriteOptions options = new WriteOptions(atomic, query.timeout(), query.hasTimeout(), key);
-        String error = null;
+        Failed error = null;
         try {
             ReadOptions reads = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout());
             inNewSession(statements, request, query, reads, results, (session, sink) -> {
                 engine.execute(session, statements, options, sink);
             });
         } catch (KeyReusedException e) {
-            throw new HttpError(UNPROCESSABLE, Replies.message(e));
+            throw new HttpError(UNPROCESSABLE, SqlErrors.KEY_REUSED, Replies.message(e));
         } catch (ReplicaException e) {
             if (key != null || !(e instanceof ReplicaException.OutcomeUnknown)) {
                 throw e;
             }
-            error = Replies.message(e);
+            error = new Failed(SqlErrors.OUTCOME_UNKNOWN, Replies.message(e));
         } catch (RuntimeException | OutOfMemoryError e) { // for example from a long result, after the commit
             log.error("A write failed unexpectedly", e);
-            error = "outcome unknown: " + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
+            String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+            error = new Failed(SqlErrors.OUTCOME_UNKNOWN, "outcome unknown: " + reason);
         }
         if (error != null) {
-            results.failRest(atomic ? 1 : statements.given().size(), NO_CODE, error);
+            results.failRest(atomic ? 1 : statements.given().size(), error.code(), error.message());
         }
         results.finish(error, query.has("queue") ? lastNumber.incrementAndGet() : null);
     }

@@ -4,6 +4,7 @@ import io.lightraft.common.DurationText;
 import io.lightraft.server.format.OutputMode;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.api.ReadLevel;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.text.StatementScanner;
 import java.io.IOException;
@@ -28,6 +29,7 @@ final class DotCommands {
                                   none 2s: fail if the last contact with the leader is older
             .continue             let writes run again. After the cluster refuses or fails a write,
                                   later writes are skipped, because they may depend on it
+            .errorcodes [on|off]  on: a statement's error begins with its code, as in [SQLITE_BUSY]
             .exit                 end the session
             .help                 this text
             .headers [on|off]     whether results begin with the column names
@@ -107,6 +109,7 @@ final class DotCommands {
             case ".consistency" -> consistency(argument, table);
             case ".databases" -> schema.listDatabases(table);
             case ".continue" -> out.notice(failures.resume());
+            case ".errorcodes" -> out.showErrorCodes(onOrOff(command, argument, out.showsErrorCodes(), table));
             case ".fullschema" -> schema.print("", table);
             case ".help" -> help(argument, table);
             case ".indexes", ".indices" -> schema.listIndexes(argument, table);
@@ -225,7 +228,7 @@ final class DotCommands {
                 table.error("no statement on this line was applied");
             }
         } catch (KeyReusedException e) {
-            table.error(String.valueOf(e.getMessage()));
+            table.failed(SqlErrors.KEY_REUSED, String.valueOf(e.getMessage()));
         }
     }
 

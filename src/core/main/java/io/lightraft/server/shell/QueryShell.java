@@ -3,6 +3,7 @@ package io.lightraft.server.shell;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
@@ -126,10 +127,8 @@ public final class QueryShell implements StatementReader.Receiver {
 
     /** Prints what was thrown in the place of an answer. */
     private static void report(Throwable thrown, ResultSink sink) throws IOException {
-        if (thrown instanceof ReplicaException) {
-            sink.failed(
-                    thrown instanceof ReplicaException.OutcomeUnknown ? SqlErrors.OUTCOME_UNKNOWN : SqlErrors.NOT_DONE,
-                    String.valueOf(thrown.getMessage()));
+        if (thrown instanceof ReplicaException failure) {
+            sink.failed(ErrorCode.of(failure), String.valueOf(thrown.getMessage()));
         } else if (thrown instanceof OutOfMemoryError) {
             // Usually caused by a few huge values, which are free again now. Neither session nor node has to end.
             LOG.error("A statement ran out of memory: {}", thrown.getMessage());

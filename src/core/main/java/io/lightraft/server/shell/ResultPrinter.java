@@ -4,6 +4,7 @@ import io.lightraft.server.format.OutputFormat;
 import io.lightraft.server.format.RowWriter;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.ErrorCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -62,7 +63,7 @@ public final class ResultPrinter implements ResultSink {
     @Override
     public void failed(int newCode, String message) throws IOException {
         code = newCode;
-        error(message);
+        error(out.showsErrorCodes() ? "[" + ErrorCode.nameOf(newCode) + "] " + message : message);
     }
 
     /** The error code of the last statement that failed, 0 if none did. */

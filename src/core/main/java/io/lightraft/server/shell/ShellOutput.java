@@ -23,6 +23,7 @@ public final class ShellOutput extends Writer {
     private Consumer<String> onFileFailure = name -> {};
     private @Nullable String source = "";
     private int errorCount;
+    private boolean errorCodes;
 
     private static final class Redirect {
         Writer file;
@@ -165,6 +166,14 @@ public final class ShellOutput extends Writer {
 
     void error(String message, int line) throws IOException {
         error(source == null ? message : message + " (line " + line + (source.isEmpty() ? "" : " of " + source) + ")");
+    }
+
+    boolean showsErrorCodes() {
+        return errorCodes;
+    }
+
+    void showErrorCodes(boolean show) {
+        errorCodes = show;
     }
 
     public int errorCount() {

@@ -2,6 +2,7 @@ package io.lightraft.sql.plan;
 
 import io.lightraft.common.StrictUtf8;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
@@ -59,7 +60,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
     public ParsedStatement within(ClusterLimits limits) {
         if (!limits.hasChangeFeed()
                 && (FeedPragma.of(text.head()) != null || text.sql().equals(FeedPragma.WATCHED))) {
-            return refused(FeedPragma.NEEDS_UPGRADE);
+            return refused(ErrorCode.UPGRADE_PENDING.refine(SqlErrors.REFUSED), FeedPragma.NEEDS_UPGRADE);
         }
         int longest = limits.maxStatementBytes();
         int length = length(text.sql());

@@ -179,8 +179,7 @@ public final class ClientTransaction {
                 if (local != null) {
                     return local;
                 }
-                boolean atWork =
-                        reply.message().equals(ServedTransaction.AT_WORK) && environment.leadsStill(where, term);
+                boolean atWork = reply.committing() && environment.leadsStill(where, term);
                 environment.time().pause(RETRY_NANOS);
                 if (remaining(atWork ? workEnd : end) == 0) {
                     close(); // if the COMMIT never arrived, the transaction would hold others up

@@ -6,6 +6,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
@@ -306,7 +307,8 @@ final class RequestRunner {
         }
         if (locking == Locking.NOWAIT && leader.isLocked().getAsBoolean()) {
             return new StatementResult.Failed(
-                    SqlErrors.BUSY, "database is locked: another transaction holds the write lock (NOWAIT)");
+                    ErrorCode.LOCK_NOT_AVAILABLE.refine(SqlErrors.BUSY),
+                    "database is locked: another transaction holds the write lock (NOWAIT)");
         }
         waiting = true;
         long startNanos = System.nanoTime();

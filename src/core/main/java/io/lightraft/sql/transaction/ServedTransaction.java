@@ -41,9 +41,6 @@ final class ServedTransaction {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServedTransaction.class);
 
-    /** The message of an UNKNOWN reply while the COMMIT is under way. The client should ask again. */
-    static final String AT_WORK = "it is still being committed";
-
     private static final int MAX_STATEMENT_CHARS = 500;
 
     /** The id of the session's node. */
@@ -153,7 +150,7 @@ final class ServedTransaction {
             return leader.time().await(answer, timeoutNanos);
         } catch (TimeoutException e) {
             if (member == null || !leader.groups().withdraw(member)) {
-                return reply(Status.UNKNOWN, AT_WORK);
+                return reply(Status.UNKNOWN, "it is still being committed").whileCommitting();
             }
             member.outcome()
                     .completeExceptionally(new TransactionEndedException("it timed out waiting for other writers"));

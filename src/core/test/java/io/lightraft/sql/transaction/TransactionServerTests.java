@@ -20,6 +20,7 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractList;
@@ -240,6 +241,25 @@ class TransactionServerTests {
         TransactionReply reply = ask(2, "SELECT 2");
         assertThat(reply.status()).isEqualTo(Status.GONE);
         assertThat(reply.message()).isEqualTo("the leader is shutting down");
+    }
+
+    @Test
+    void aCommitThatIsUnderWayIsRecognizedByEveryRelease() throws IOException {
+        TransactionCodec codec = new TransactionCodec();
+        byte[] sent =
+                codec.encode(TransactionReply.of(Status.UNKNOWN, "any wording").whileCommitting());
+        String json = new String(sent, StandardCharsets.UTF_8);
+        String phrase = "it is still being committed";
+
+        assertThat(json).as("older releases match the message").contains(phrase).contains(",\"committing\":true");
+        for (String reply : List.of(json.replace(phrase, "reworded"), json.replace(",\"committing\":true", ""))) {
+            assertThat(codec.reply(reply.getBytes(StandardCharsets.UTF_8)).committing())
+                    .as(reply)
+                    .isTrue();
+        }
+        assertThat(codec.reply(codec.encode(TransactionReply.of(Status.UNKNOWN, phrase)))
+                        .committing())
+                .isFalse();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.changes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.hrana.JsonReader;
 import io.lightraft.jdbc.value.DateTimes;
 import java.io.IOException;
@@ -96,10 +97,10 @@ final class FeedPragmas {
     }
 
     private static SQLException translate(SQLException e) {
-        String message = String.valueOf(e.getMessage());
-        return message.contains("position is no longer available")
-                ? new PositionLostException(e)
-                : message.contains("consumer position has moved") ? new PositionMovedException(e) : e;
+        if (ErrorCause.POSITION_UNAVAILABLE.explains(e)) {
+            return new PositionLostException(e);
+        }
+        return ErrorCause.POSITION_MOVED.explains(e) ? new PositionMovedException(e) : e;
     }
 
     private static Change change(ResultSet row, String op, DateTimes moments) throws SQLException, IOException {

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * An error that a node has reported.
  *
  * @param message the message, from SQLite or from Lightraft
- * @param code a code such as {@code SQLITE_CONSTRAINT} or {@code OUTCOME_UNKNOWN}
- * @param extendedCode SQLite's extended code, such as {@code SQLITE_CONSTRAINT_UNIQUE}, or null if it adds nothing
+ * @param code a code such as {@code SQLITE_CONSTRAINT} or {@code OUTCOME_UNKNOWN}; empty in an older node's HTTP results
+ * @param extendedCode a more specific code, such as {@code SQLITE_CONSTRAINT_UNIQUE} or {@code POSITION_MOVED}, or null
  */
 public record ServerError(
         String message, String code, @Nullable String extendedCode) {
@@ -52,7 +52,16 @@ public record ServerError(
 
     /** Whether {@code FOR UPDATE NOWAIT} found the write lock taken. The transaction stays open. */
     public boolean isLockNotAvailable() {
-        return is(BUSY) && message.contains("(NOWAIT)");
+        return cause() == ErrorCause.LOCK_NOT_AVAILABLE;
+    }
+
+    /** Returns the extended code if there is one, and otherwise the code. */
+    public String specificCode() {
+        return extendedCode == null ? code : extendedCode;
+    }
+
+    public @Nullable ErrorCause cause() {
+        return ErrorCause.of(this);
     }
 
     public boolean is(String someCode) {

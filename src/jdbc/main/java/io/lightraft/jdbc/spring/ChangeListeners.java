@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.spring;
 
 import io.lightraft.jdbc.changes.Changes;
+import io.lightraft.jdbc.hrana.ErrorCause;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -28,7 +29,7 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
     private static final long RETRY_PAUSE_MILLIS = 200;
-    private static final String OLD_RULES = "needs version 5 of the rules";
+    private static final String NO_SUCH_TABLE = "42S02";
 
     private final ConfigurableListableBeanFactory beans;
     private final List<ListenerLoop> loops = new CopyOnWriteArrayList<>();
@@ -69,25 +70,25 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
                 return new ListenerLoop(target, Objects.requireNonNull(feedOf(source)));
             } catch (SQLException e) {
                 String reason = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
-                boolean mayPass = e instanceof SQLTransientException || reason.contains(OLD_RULES);
+                boolean mayPass = e instanceof SQLTransientException || ErrorCause.UPGRADE_PENDING.explains(e);
                 if (!mayPass || System.nanoTime() - start > START_TIMEOUT.toNanos() || !pause()) {
                     throw (IllegalStateException)
-                            method.invalid(reason + advice(reason)).initCause(e);
+                            method.invalid(reason + advice(e)).initCause(e);
                 }
             }
         }
     }
 
-    private static String advice(String reason) {
-        if (reason.contains(OLD_RULES)) {
+    private static String advice(SQLException e) {
+        if (ErrorCause.UPGRADE_PENDING.explains(e)) {
             return ". Upgrade all nodes before you deploy listeners. With the starter, new rules then wait for"
                     + " lightraft.upgrade-after, a week by default; lightraft.upgrade-after=0 ends the wait";
         }
-        if (reason.contains("may only read")) {
+        if (ErrorCause.READ_ONLY_USER.explains(e)) {
             return ". Watching a table or using a consumer name requires the role write. A listener without a"
                     + " consumer name needs only the role read, if another user has run PRAGMA watch for its tables";
         }
-        return reason.contains("no such table")
+        return NO_SUCH_TABLE.equals(e.getSQLState())
                 ? ". Check the name in @OnChange, or create the table in a migration"
                 : "";
     }

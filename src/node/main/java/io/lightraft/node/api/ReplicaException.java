@@ -35,9 +35,17 @@ public abstract sealed class ReplicaException extends RuntimeException {
     }
 
     /** Not done, as the request is wrong. The message says what is wrong with it. */
-    public static final class Rejected extends ReplicaException {
+    public static sealed class Rejected extends ReplicaException {
         public Rejected(String message) {
             super(message);
+        }
+    }
+
+    /** Not read: the node has not heard from the leader as recently as the client demands. */
+    public static final class StaleRead extends Rejected {
+
+        public StaleRead() {
+            super("stale read"); // the whole text, as rqlite's clients know it
         }
     }
 

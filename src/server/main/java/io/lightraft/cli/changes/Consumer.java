@@ -2,12 +2,15 @@ package io.lightraft.cli.changes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lightraft.jdbc.hrana.ErrorCause;
+import io.lightraft.jdbc.hrana.ServerError;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A named consumer's position in the cluster, and its claim to the name. */
@@ -79,15 +82,22 @@ final class Consumer {
         }
         String sql = "PRAGMA consumed='" + name + " " + from + " " + reached + "'";
         byte[] body = JsonMapper.shared().writeValueAsBytes(List.of(sql));
-        String error = nodes.post("/db/execute", body).at("/results/0/error").asString("");
-        if (error.contains("has moved")) {
-            stored = null;
-            throw new IOException("the position of " + name + " was stored already, perhaps by another process");
-        } else if (!error.isEmpty()) {
-            throw exists || error.contains("outcome unknown") ? new IOException(error) : new Refusal(error);
+        JsonNode result = nodes.post("/db/execute?error_codes", body).at("/results/0");
+        if (result.has("error")) {
+            throw failure(new ServerError(
+                    result.path("error").asString(""), result.path("code").asString(""), null));
         }
         stored = reached;
         storedNanos = System.nanoTime();
+    }
+
+    private IOException failure(ServerError error) {
+        if (error.cause() == ErrorCause.POSITION_MOVED) {
+            stored = null;
+            return new IOException("the position of " + name + " was stored already, perhaps by another process");
+        }
+        boolean mayPass = exists || error.cause() == ErrorCause.OUTCOME_UNKNOWN;
+        return mayPass ? new IOException(error.message()) : new Refusal(error.message());
     }
 
     /** Lets a process that stands by take over at once. */

@@ -1,7 +1,9 @@
 package io.lightraft.cli.remote;
 
 import io.lightraft.backup.dump.DatabaseSnapshot;
+import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.hrana.NodeResponse;
+import io.lightraft.jdbc.hrana.ServerError;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -185,7 +187,11 @@ public final class ImportCommand extends FileCommand {
                     e);
         }
         if (answer.has("error")) {
-            throw new IOException(answer.path("error").asString());
+            ServerError error = new ServerError(
+                    answer.path("error").asString(), answer.path("code").asString(""), null);
+            throw error.cause() == ErrorCause.OUTCOME_UNKNOWN
+                    ? new OutcomeUnknownException(error.message(), null)
+                    : new IOException(error.message());
         }
         return answer;
     }

@@ -12,6 +12,7 @@ import io.lightraft.server.shell.ShellBackend;
 import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
@@ -216,24 +217,14 @@ final class RemoteBackend implements ShellBackend {
                 return true;
             }
         }
-        int code = code(error);
+        int code = ErrorCode.parse(error.code(), error.specificCode());
         if (inTransaction) {
             inTransaction = isStillInTransaction();
-        } else if (code == SqlErrors.NOT_DONE && attempt == 1 && !printing && leaveUnreadyNode()) {
+        } else if (ErrorCode.general(code) == SqlErrors.NOT_DONE && attempt == 1 && !printing && leaveUnreadyNode()) {
             return true;
         }
         batch.remove().sink.failed(code, error.message());
         return false;
-    }
-
-    private static int code(ServerError error) {
-        return switch (error.code()) {
-            case ServerError.BUSY, ServerError.STREAM_EXPIRED -> SqlErrors.NOT_DONE;
-            case ServerError.UNKNOWN -> SqlErrors.OUTCOME_UNKNOWN;
-            case "BLOCKED" -> SqlErrors.REFUSED;
-            case "SQLITE_INTERRUPT" -> SqlErrors.TIMED_OUT;
-            default -> error.isNodeUnavailable() ? SqlErrors.NOT_DONE : SqlErrors.ERROR;
-        };
     }
 
     private boolean isStillInTransaction() {

@@ -18,7 +18,6 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
-import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.RunningHash;
 import java.sql.SQLException;
@@ -179,7 +178,7 @@ final class EntryRunner {
         return first.size() == 1
                         && command instanceof Command.Write write
                         && first.get(0) instanceof StatementResult.Failed failed
-                        && failed.code() == IdempotencyStore.NOT_KEPT
+                        && failed.code() == SqlErrors.RESULT_NOT_KEPT
                 ? Collections.nCopies(write.statements().size(), failed)
                 : first;
     }

@@ -178,4 +178,9 @@ public record Rules(int version) {
     public boolean resetChangesAfterRollback() {
         return areAtLeast(6);
     }
+
+    /** Whether a failed {@code PRAGMA consumed} has an {@link ErrorCode} for its cause. */
+    public boolean codeConsumerFailures() {
+        return areAtLeast(6);
+    }
 }

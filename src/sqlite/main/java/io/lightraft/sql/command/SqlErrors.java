@@ -8,6 +8,12 @@ import org.sqlite.SQLiteException;
 /** Knows SQLite's errors: their codes and messages, and which of them are the same on every node. */
 public final class SqlErrors {
 
+    /** Lightraft's own code: the idempotency key belongs to another request. */
+    public static final int KEY_REUSED = -2;
+
+    /** Lightraft's own code: the write came before with the same key, and its result was too large to be kept. */
+    public static final int RESULT_NOT_KEPT = -3;
+
     /** Lightraft's own code: it refused a statement that SQLite would have run. */
     public static final int REFUSED = -10;
 

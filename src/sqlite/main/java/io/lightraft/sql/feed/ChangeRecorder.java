@@ -51,7 +51,7 @@ public final class ChangeRecorder implements AutoCloseable {
         enabled = rules.haveChangeFeed();
         schema = new WatchedSchema(writer, rules);
         capture = new RowCapture(writer, schema, budget, records);
-        commands = new FeedCommands(writer, schema);
+        commands = new FeedCommands(writer, schema, rules);
         log = new ChangeLog(writer);
         if (enabled) {
             schema.open();

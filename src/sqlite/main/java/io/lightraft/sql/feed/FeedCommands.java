@@ -1,5 +1,7 @@
 package io.lightraft.sql.feed;
 
+import io.lightraft.sql.command.ErrorCode;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.connection.WriteConnection;
@@ -21,8 +23,10 @@ final class FeedCommands {
     private final WriteConnection writer;
     private final WatchedSchema schema;
     private final StoredChanges stored;
+    private final Rules rules;
 
-    FeedCommands(WriteConnection writer, WatchedSchema schema) {
+    FeedCommands(WriteConnection writer, WatchedSchema schema, Rules rules) {
+        this.rules = rules;
         this.writer = writer;
         this.schema = schema;
         stored = new StoredChanges(writer.connection());
@@ -109,9 +113,11 @@ final class FeedCommands {
         StoredChanges.Consumer consumer = stored.consumer(name);
         Position present = consumer == null ? null : consumer.position();
         if (!Objects.equals(present, from)) {
-            return refused("consumer position has moved: " + name + " is at " + Objects.toString(present, NO_POSITION)
-                    + ", not at " + Objects.toString(from, NO_POSITION)
-                    + ". Roll back, and continue from the stored position.");
+            return refused(
+                    ErrorCode.POSITION_MOVED,
+                    "consumer position has moved: " + name + " is at " + Objects.toString(present, NO_POSITION)
+                            + ", not at " + Objects.toString(from, NO_POSITION)
+                            + ". Roll back, and continue from the stored position.");
         }
         if (to == null) {
             writer.execute("DELETE FROM main._lightraft_consumers WHERE name = ?", name);
@@ -123,9 +129,15 @@ final class FeedCommands {
                     to.check(),
                     timeMillis);
         } else {
-            return refused(String.valueOf(new StoredChanges.PositionUnavailable(to).getMessage()));
+            return refused(
+                    ErrorCode.POSITION_UNAVAILABLE,
+                    String.valueOf(new StoredChanges.PositionUnavailable(to).getMessage()));
         }
         return null;
+    }
+
+    private Failed refused(ErrorCode cause, String message) {
+        return rules.codeConsumerFailures() ? new Failed(cause.refine(SqlErrors.REFUSED), message) : refused(message);
     }
 
     private static Failed refused(String message) {

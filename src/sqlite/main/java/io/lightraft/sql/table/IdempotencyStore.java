@@ -3,6 +3,7 @@ package io.lightraft.sql.table;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.ResultCodec;
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
@@ -30,12 +31,6 @@ import org.springframework.util.StringUtils;
  * gaps, and the lowest number is forgotten first. Used on the apply thread.
  */
 public final class IdempotencyStore {
-
-    /** Lightraft's own error code: the key belongs to another request. */
-    public static final int REUSED = -2;
-
-    /** Lightraft's own error code: the result of the first write was too large to be kept. */
-    public static final int NOT_KEPT = -3;
 
     /** The prefix of drivers' keys. They live for ten minutes, whatever the cluster's settings say. */
     public static final String OF_DRIVERS = "jdbc:";
@@ -197,7 +192,7 @@ public final class IdempotencyStore {
     private static List<StatementResult> results(IdempotencyKey key, ResultSet row) throws SQLException {
         if (!row.getString(1).equals(key.requestHash())) {
             return List.of(new StatementResult.Failed(
-                    REUSED,
+                    SqlErrors.KEY_REUSED,
                     "the idempotency key \"" + key.text()
                             + "\" was already used for a different request. Nothing was done; send this"
                             + " request with a new key."));
@@ -205,7 +200,7 @@ public final class IdempotencyStore {
         byte[] results = row.getBytes(2);
         return results != null
                 ? ResultCodec.decode(results)
-                : List.of(new StatementResult.Failed(NOT_KEPT, row.getString(3)));
+                : List.of(new StatementResult.Failed(SqlErrors.RESULT_NOT_KEPT, row.getString(3)));
     }
 
     /**

@@ -16,8 +16,9 @@ import tools.jackson.core.util.Separators;
  * @param associative rows as objects instead of arrays
  * @param blobArray blobs as arrays of numbers instead of base64
  * @param pretty indented
+ * @param errorCodes with a code beside each error
  */
-public record ReplyFormat(boolean timings, boolean associative, boolean blobArray, boolean pretty) {
+public record ReplyFormat(boolean timings, boolean associative, boolean blobArray, boolean pretty, boolean errorCodes) {
 
     JsonGenerator generator(OutputStream out) {
         return LargeJson.FACTORY.createGenerator(pretty ? new IndentingPrinter() : ObjectWriteContext.empty(), out);

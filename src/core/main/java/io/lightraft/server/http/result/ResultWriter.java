@@ -2,6 +2,8 @@ package io.lightraft.server.http.result;
 
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.ErrorCode;
+import io.lightraft.sql.command.StatementResult.Failed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -122,7 +124,7 @@ public final class ResultWriter implements ResultSink {
     public void failed(int code, String message) throws IOException {
         io(() -> {
             if (columns != null) {
-                endResult(message);
+                endResult(new Failed(code, message));
                 return;
             }
             begin();
@@ -130,7 +132,7 @@ public final class ResultWriter implements ResultSink {
             if (failuresHaveRows) {
                 emptyRows();
             }
-            json.writeStringProperty("error", message);
+            error(new Failed(code, message));
             completeResult();
             json.writeEndObject();
         });
@@ -151,7 +153,7 @@ public final class ResultWriter implements ResultSink {
      *
      * @param error why the whole request failed, or null; a result that is still open gets this error, too
      */
-    public void finish(@Nullable String error) throws IOException {
+    public void finish(@Nullable Failed error) throws IOException {
         finish(error, null);
     }
 
@@ -160,7 +162,7 @@ public final class ResultWriter implements ResultSink {
      *
      * @param sequenceNumber the request's sequence number; null if the client expects none
      */
-    public void finish(@Nullable String error, @Nullable Long sequenceNumber) throws IOException {
+    public void finish(@Nullable Failed error, @Nullable Long sequenceNumber) throws IOException {
         io(() -> {
             begin();
             if (columns != null) {
@@ -168,7 +170,7 @@ public final class ResultWriter implements ResultSink {
             }
             json.writeEndArray();
             if (error != null) {
-                json.writeStringProperty("error", error);
+                error(error);
             }
             time(startNanos);
             if (sequenceNumber != null) {
@@ -222,7 +224,7 @@ public final class ResultWriter implements ResultSink {
         return formats.get(i).type(first == null ? null : first[i]);
     }
 
-    private void endResult(@Nullable String error) {
+    private void endResult(@Nullable Failed error) {
         List<ColumnFormat> formats = columns;
         if (formats == null) {
             throw new IllegalStateException("a result was ended before its columns were written");
@@ -236,12 +238,19 @@ public final class ResultWriter implements ResultSink {
             }
         }
         if (error != null) {
-            json.writeStringProperty("error", error);
+            error(error);
         }
         completeResult();
         json.writeEndObject();
         columns = null;
         rowsBegun = false;
+    }
+
+    private void error(Failed error) {
+        json.writeStringProperty("error", error.message());
+        if (format.errorCodes()) {
+            json.writeStringProperty("code", ErrorCode.nameOf(error.code()));
+        }
     }
 
     private void emptyRows() {

@@ -1,5 +1,8 @@
 package io.lightraft.sql.feed.read;
 
+import io.lightraft.sql.command.ErrorCode;
+import io.lightraft.sql.command.SqlErrors;
+
 /** A read of the feed can't succeed as it was asked for, on any node. */
 public final class FeedException extends RuntimeException {
 
@@ -7,6 +10,8 @@ public final class FeedException extends RuntimeException {
         INVALID,
         /** The position was trimmed, or belongs to another history. */
         GONE,
+        /** The rules in force have no change feed. */
+        UPGRADE_PENDING,
         FORBIDDEN,
         CANCELLED
     }
@@ -20,6 +25,17 @@ public final class FeedException extends RuntimeException {
 
     static FeedException invalid(String message) {
         return new FeedException(Reason.INVALID, message);
+    }
+
+    /** Returns the code that clients get. */
+    public int code() {
+        return switch (reason) {
+            case INVALID -> SqlErrors.ERROR;
+            case GONE -> ErrorCode.POSITION_UNAVAILABLE.refine(SqlErrors.ERROR);
+            case UPGRADE_PENDING -> ErrorCode.UPGRADE_PENDING.refine(SqlErrors.ERROR);
+            case FORBIDDEN -> ErrorCode.READ_ONLY_USER.refine(SqlErrors.READONLY);
+            case CANCELLED -> SqlErrors.INTERRUPT;
+        };
     }
 
     public Reason reason() {

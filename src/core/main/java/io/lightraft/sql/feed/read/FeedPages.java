@@ -114,7 +114,7 @@ final class FeedPages {
     static List<String> tables(Connection connection, List<String> asked) throws SQLException {
         StoredChanges changes = new StoredChanges(connection);
         if (!changes.exists()) {
-            throw FeedException.invalid(FeedPragma.NEEDS_UPGRADE);
+            throw new FeedException(FeedException.Reason.UPGRADE_PENDING, FeedPragma.NEEDS_UPGRADE);
         }
         List<String> watched = asked.isEmpty() ? List.of() : changes.watched();
         Set<String> found = new TreeSet<>();

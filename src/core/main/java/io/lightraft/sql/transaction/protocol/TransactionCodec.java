@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** Encodes requests and replies as JSON. Statements and results use their binary encoding, in base64. */
 public final class TransactionCodec {
 
+    /** The message by which older releases recognize a COMMIT that is under way. */
+    private static final String COMMITTING = "it is still being committed";
+
     /** @param options null from an older release */
     private record Request(
             UUID transaction,
@@ -26,13 +29,17 @@ public final class TransactionCodec {
             Duration work,
             TransactionRequest.@Nullable Options options) {}
 
-    /** @param index null from an older release */
+    /**
+     * @param index null from an older release
+     * @param committing null from an older release
+     */
     private record Reply(
             Status status,
             String message,
             byte[] results,
             long term,
-            @Nullable Long index) {}
+            @Nullable Long index,
+            @Nullable Boolean committing) {}
 
     public byte[] encode(TransactionRequest request) {
         return LargeJson.MAPPER.writeValueAsBytes(new Request(
@@ -68,8 +75,9 @@ public final class TransactionCodec {
 
     public byte[] encode(TransactionReply reply) {
         byte[] results = Objects.requireNonNull(ResultCodec.encode(reply.results(), Integer.MAX_VALUE));
+        String message = reply.committing() ? COMMITTING : reply.message();
         return LargeJson.MAPPER.writeValueAsBytes(
-                new Reply(reply.status(), reply.message(), results, reply.term(), reply.index()));
+                new Reply(reply.status(), message, results, reply.term(), reply.index(), reply.committing()));
     }
 
     /**
@@ -85,7 +93,8 @@ public final class TransactionCodec {
                     reply.message,
                     ResultCodec.decode(reply.results),
                     reply.term,
-                    Objects.requireNonNullElse(reply.index, 0L));
+                    Objects.requireNonNullElse(reply.index, 0L),
+                    Objects.requireNonNullElse(reply.committing, COMMITTING.equals(reply.message)));
         } catch (RuntimeException e) {
             throw new IOException("invalid transaction response, possibly from another release: " + e.getMessage(), e);
         }

@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param results the results of the statements that were run, in order
  * @param term the term of the transaction's first write; 0 as long as it only reads
  * @param index after a COMMIT, an index up to which the log contains it; 0 if that is not known
+ * @param committing whether the outcome is UNKNOWN only because the COMMIT is under way, so that asking again will tell
  */
-public record TransactionReply(Status status, String message, List<StatementResult> results, long term, long index) {
+public record TransactionReply(
+        Status status, String message, List<StatementResult> results, long term, long index, boolean committing) {
 
     public enum Status {
         /** The transaction goes on. */
@@ -36,11 +38,15 @@ public record TransactionReply(Status status, String message, List<StatementResu
     }
 
     public TransactionReply(Status status, String message, List<StatementResult> results, long term) {
-        this(status, message, results, term, 0);
+        this(status, message, results, term, 0, false);
     }
 
     public TransactionReply appliedAt(long appliedIndex) {
-        return new TransactionReply(status, message, results, term, appliedIndex);
+        return new TransactionReply(status, message, results, term, appliedIndex, committing);
+    }
+
+    public TransactionReply whileCommitting() {
+        return new TransactionReply(status, message, results, term, index, true);
     }
 
     public static TransactionReply of(Status status, String message) {

@@ -3,7 +3,6 @@ package io.lightraft.sql.transaction.protocol;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
-import io.lightraft.sql.table.IdempotencyStore;
 import java.util.List;
 
 /**
@@ -48,8 +47,8 @@ public sealed interface WriteOutcome {
         return switch (first.code()) {
             case SqlErrors.TOO_HEAVY -> new TooHeavy();
             case SqlErrors.BUSY_SNAPSHOT -> new Conflict(first);
-            case IdempotencyStore.REUSED -> new KeyReused(first.message());
-            case IdempotencyStore.NOT_KEPT -> new NotKept(first);
+            case SqlErrors.KEY_REUSED -> new KeyReused(first.message());
+            case SqlErrors.RESULT_NOT_KEPT -> new NotKept(first);
             default -> new Answered(results);
         };
     }
