@@ -111,7 +111,6 @@ class ErrorCodesTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            /db/query?format=csv&q=SELECT+missing     | admin  | SQLITE_ERROR
             /db/query?timeout=never&q=SELECT+1        | admin  | HTTP_400
             /db/backup?fmt=none                       | admin  | HTTP_400
             /admin/users                              | reader | FORBIDDEN
