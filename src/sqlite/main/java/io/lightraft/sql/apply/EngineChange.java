@@ -28,9 +28,6 @@ final class EngineChange {
 
     private static final String REGISTRY_NAME = "engines";
 
-    /** Before these rules, the writer has the functions of the previous SQLite until it is reopened. */
-    private static final int HAS_CURRENT_FUNCTIONS = 4;
-
     /** Lists the partial indexes, and those on an expression or a virtual column. */
     private static final String COMPUTED_INDEXES = """
             SELECT i.name FROM main.sqlite_schema AS t, pragma_index_list(t.name, 'main') AS i
@@ -62,8 +59,8 @@ final class EngineChange {
      */
     static void apply(OpenDatabase database, int rules, String engines, EntryHeader header) throws SQLException {
         String record = record(rules, engines);
-        boolean mayRebuild =
-                database.rulesVersion() >= HAS_CURRENT_FUNCTIONS || InternalTables.isIncomplete(database.lineage());
+        boolean mayRebuild = hasFunctionsOf(new Rules(database.rulesVersion()), new Rules(rules))
+                || InternalTables.isIncomplete(database.lineage());
         if (engines.isEmpty() || !mayRebuild || record.equals(recorded(database))) {
             return;
         }
@@ -73,6 +70,11 @@ final class EngineChange {
         for (String index : database.writer().jdbc().queryForList(COMPUTED_INDEXES, String.class)) {
             rebuild(database.executor(), Token.quoted(index), new Moment(header.clockMillis(), header.seed()));
         }
+    }
+
+    /** The writer keeps the functions of its rules until it is reopened. */
+    private static boolean hasFunctionsOf(Rules ofWriter, Rules raised) {
+        return ofWriter.usesFunctionsOfSqlite355() && (ofWriter.extendRegexpSyntax() || !raised.extendRegexpSyntax());
     }
 
     /** A failure is not part of the entry's result, because it may depend on this node's SQLite. */

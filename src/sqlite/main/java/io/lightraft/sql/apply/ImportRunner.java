@@ -7,6 +7,7 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
@@ -53,11 +54,13 @@ final class ImportRunner {
     private final DecodedEntry work;
     private final EntryHeader header;
     private final File file;
+    private final Rules rules;
 
     private int stepNumber;
     private int ranges;
     private boolean unwatched;
     private long statements;
+    private long inserted;
 
     ImportRunner(OpenDatabase database, DecodedEntry work, EntryHeader header) {
         writer = database.writer();
@@ -65,6 +68,7 @@ final class ImportRunner {
         this.work = work;
         this.header = header;
         file = new File(database.file() + ".import");
+        rules = new Rules(database.rulesVersion());
     }
 
     CommandOutcome run(Command.Import command, AppliedState from) throws TransactionLost, SQLException {
@@ -76,7 +80,8 @@ final class ImportRunner {
                 stepNumber++;
             }
             StatementResult.Changed last = executor.counted();
-            return CommandOutcome.ran(List.of(last), last);
+            StatementResult.Changed all = new StatementResult.Changed(inserted, last.lastInsertRowid());
+            return CommandOutcome.ran(List.of(rules.countImportedRows() ? all : last), last);
         } finally {
             file.delete(); // where an open file can't be deleted, the next import overwrites it
         }
@@ -155,6 +160,7 @@ final class ImportRunner {
                 work.lost().put(ranges, failed);
                 throw new TransactionLost(ranges, failed);
             }
+            inserted += executor.counted().rowsAffected();
         }
     }
 

@@ -143,6 +143,16 @@ public record Rules(int version) {
         return areAtLeast(5);
     }
 
+    /** Whether patterns may have Unicode escapes, and replacements may name a group in braces. */
+    public boolean extendRegexpSyntax() {
+        return areAtLeast(6);
+    }
+
+    /** Whether the result of an import counts all the rows that it has inserted, not those of its last statement. */
+    public boolean countImportedRows() {
+        return areAtLeast(6);
+    }
+
     /** Whether tables can be watched, and their changes are recorded. */
     public boolean haveChangeFeed() {
         return areAtLeast(5);

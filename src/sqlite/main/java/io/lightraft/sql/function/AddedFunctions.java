@@ -1,5 +1,6 @@
 package io.lightraft.sql.function;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.function.text.UnicodeCase;
 import io.lightraft.sql.function.text.UnicodeCollation;
@@ -16,12 +17,16 @@ public final class AddedFunctions {
     private AddedFunctions() {}
 
     public static void define(SQLiteConnection connection) throws SQLException {
+        define(connection, Rules.NEWEST);
+    }
+
+    static void define(SQLiteConnection connection, Rules rules) throws SQLException {
         int flags = OverridingFunction.DETERMINISTIC;
         OverridingFunction.define(connection, "unicode_lower", 1, flags, in -> UnicodeCase.lower(in.text(0)));
         OverridingFunction.define(connection, "unicode_upper", 1, flags, in -> UnicodeCase.upper(in.text(0)));
         OverridingFunction.define(connection, "sha256", 1, flags, in -> sha256(in.text(0)));
         UnicodeCollation.define(connection);
-        RegexpFunctions.define(connection);
+        RegexpFunctions.define(connection, rules);
     }
 
     private static byte @Nullable [] sha256(byte @Nullable [] bytes) {

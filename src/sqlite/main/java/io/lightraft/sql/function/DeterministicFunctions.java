@@ -36,7 +36,7 @@ public final class DeterministicFunctions implements AutoCloseable {
             PreviousSqliteFunctions.define(writer, builtIn);
         }
         if (rules.haveAddedFunctions()) {
-            AddedFunctions.define(writer);
+            AddedFunctions.define(writer, rules);
             uuids = UuidFunctions.define(writer, () -> random.nextLong(), () -> nowMillis);
         } else {
             uuids = null;

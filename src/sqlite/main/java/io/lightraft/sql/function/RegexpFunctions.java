@@ -3,8 +3,10 @@ package io.lightraft.sql.function;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.function.text.RegexpCompiler;
+import io.lightraft.sql.function.text.UnicodeEscapes;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -20,20 +22,26 @@ final class RegexpFunctions {
 
     private static final int MAX_CACHED = 16;
 
+    /** A group by its number or name, as Go and PCRE2 write it, or as Python does. */
+    private static final java.util.regex.Pattern ENCLOSED_GROUP =
+            java.util.regex.Pattern.compile("\\$\\{(\\w++)}|\\\\g<(\\w++)>");
+
     private interface Body {
         @Nullable
         Object answer(Matcher matcher, String text, OverridingFunction.Arguments arguments) throws SQLException;
     }
 
     private final SQLiteConnection connection;
+    private final Rules rules;
     private final Map<String, Pattern> cache = new HashMap<>();
 
-    private RegexpFunctions(SQLiteConnection connection) {
+    private RegexpFunctions(SQLiteConnection connection, Rules rules) {
+        this.rules = rules;
         this.connection = connection;
     }
 
-    static void define(SQLiteConnection connection) throws SQLException {
-        RegexpFunctions functions = new RegexpFunctions(connection);
+    static void define(SQLiteConnection connection, Rules rules) throws SQLException {
+        RegexpFunctions functions = new RegexpFunctions(connection, rules);
         // SQLite turns "text REGEXP pattern" into regexp(pattern, text).
         functions.define("regexp", 2, 0, (matcher, text, in) -> matcher.find() ? 1 : 0);
         functions.define("regexp_substr", 2, 1, (matcher, text, in) -> matcher.find() ? matcher.group() : null);
@@ -67,7 +75,9 @@ final class RegexpFunctions {
             cache.clear();
         }
         try {
-            return cache.computeIfAbsent(pattern, RegexpCompiler::compile);
+            return cache.computeIfAbsent(
+                    pattern,
+                    given -> RegexpCompiler.compile(rules.extendRegexpSyntax() ? UnicodeEscapes.toHex(given) : given));
         } catch (PatternSyntaxException e) {
             throw failure("invalid regular expression '" + StringUtils.truncate(pattern) + "': " + e.getDescription());
         }
@@ -98,21 +108,44 @@ final class RegexpFunctions {
     }
 
     /** Appends the character or the group at a position of the replacement, and returns the next position. */
-    private static int expand(String replacement, int at, Matcher matcher, StringBuilder result) throws SQLException {
+    private int expand(String replacement, int at, Matcher matcher, StringBuilder result) throws SQLException {
         char c = replacement.charAt(at);
         char next = at + 1 < replacement.length() ? replacement.charAt(at + 1) : ' ';
         if ((c == '$' || c == '\\') && next >= '0' && next <= '9') {
             if (next - '0' > matcher.groupCount()) {
-                throw failure("regexp_replace(): the pattern has no group " + next + ". For the character " + c
-                        + " itself, write " + c + c);
+                throw noGroup(String.valueOf(next), c);
             }
             String group = matcher.group(next - '0');
             result.append(group == null ? "" : group);
             return at + 2;
         }
+        boolean mayEnclose = (c == '$' && next == '{') || (c == '\\' && next == 'g');
+        if (mayEnclose && rules.extendRegexpSyntax()) {
+            var enclosed = ENCLOSED_GROUP.matcher(replacement).region(at, replacement.length());
+            if (enclosed.lookingAt()) {
+                String group = matcher.group(groupNumber(matcher.pattern(), enclosed.group(c == '$' ? 1 : 2), c));
+                result.append(group == null ? "" : group);
+                return enclosed.end();
+            }
+        }
         boolean escapes = c == '$' && next == '$' || c == '\\' && (next == '\\' || next == '$');
         result.append(escapes ? next : c);
         return at + (escapes ? 2 : 1);
+    }
+
+    private static int groupNumber(Pattern pattern, String name, char sign) throws SQLException {
+        Integer number = name.matches("\\d{1,9}")
+                ? Integer.valueOf(name)
+                : pattern.namedGroups().get(name);
+        if (number == null || number > pattern.groupCount()) {
+            throw noGroup(StringUtils.truncate(name), sign);
+        }
+        return number;
+    }
+
+    private static SQLException noGroup(String name, char sign) {
+        return failure("regexp_replace(): the pattern has no group " + name + ". For the character " + sign
+                + " itself, write " + sign + sign);
     }
 
     private static SQLException failure(String message) {

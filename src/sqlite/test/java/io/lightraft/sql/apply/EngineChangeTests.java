@@ -84,6 +84,20 @@ class EngineChangeTests {
     }
 
     @Test
+    void rebuildsIndexesWithTheRegularExpressionsOfVersion6() {
+        begin(
+                5,
+                "CREATE TABLE t(a)",
+                "CREATE INDEX i ON t(regexp_replace(a, '(x)', '${1}0'))",
+                "INSERT INTO t VALUES('x')");
+        raise(6, OLD);
+        assertThat(machine.rules().isPreparedFor().test(OLD)).isFalse();
+        raise(6, OLD);
+        assertThat(machine.rules().isPreparedFor().test(OLD)).isTrue();
+        assertThat(integrity()).isEqualTo("ok");
+    }
+
+    @Test
     void comparesContentOnlyWhenTheEnginesChange() {
         begin(5, "CREATE TABLE t(a)");
         assertThat(machine.rules().isPreparedFor().test(OLD)).isTrue();

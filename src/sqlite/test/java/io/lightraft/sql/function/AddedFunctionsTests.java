@@ -83,6 +83,12 @@ class AddedFunctionsTests {
             regexp_replace('a😀', '', '-')                             => -a-😀-
             regexp_replace('aaa', '^a', 'b')                           => baa
             regexp_replace('a', 'a', NULL)                             => null
+            regexp_replace('7', '(\\d)', '${1}0 \\g<0>0 $${1} ${')     => 70 70 ${1} ${
+            regexp_replace('ab', '(?P<first>a)(x)?', '${first}${2}-')  => a-b
+            '東' REGEXP '^[\\u4e00-\\u9fff]$'                          => 1
+            'Ä' REGEXP '(?i)\\u00e4'                                   => 1
+            '😀😀' REGEXP '^\\ud83d\\ude00\\U0001F600$'                => 1
+            '\\u0041\\u0041' REGEXP '^\\\\u0041\\Q\\u0041\\E$'         => 1
             hex(sha256('abc'))   => BA7816BF8F01CFEA414140DE5DAE2223B00361A396177A9CB410FF61F20015AD
             hex(sha256(x''))     => E3B0C44298FC1C149AFBF4C8996FB92427AE41E4649B934CA495991B7852B855
             sha256(NULL)                                               => null
@@ -101,9 +107,18 @@ class AddedFunctionsTests {
             'a' REGEXP 'a(?!b)'                      => lookaround is not supported
             'a' REGEXP '((a{1000}){1000}){1000}'     => too large
             regexp_replace('a', 'a', '$1')           => no group 1
+            regexp_replace('a', '(a)', '${12}')      => no group 12
+            regexp_replace('a', '(a)', '${name}')    => no group name
+            'a' REGEXP '\\u12'                       => invalid escape
             """)
     void explainWhatIsWrongWithAPattern(String expression, String message) {
         assertThatThrownBy(() -> call(expression + ", ?", null)).hasMessageContaining(message);
+    }
+
+    @Test
+    void keepTheOlderSyntaxUntilAllNodesHaveTheNewer() throws SQLException {
+        assertThat(call(new Rules(5), "regexp_replace(?, '(a)', '${1}')", "a")).isEqualTo("${1}");
+        assertThatThrownBy(() -> call(new Rules(5), "? REGEXP '\\u0041'", "A")).hasMessageContaining("invalid escape");
     }
 
     @Test
