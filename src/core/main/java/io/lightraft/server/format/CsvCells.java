@@ -26,6 +26,10 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
     private static final Pattern ISO_DATE =
             Pattern.compile("(19|[2-9]\\d)\\d\\d-\\d\\d-\\d\\d( \\d\\d:\\d\\d(:\\d\\d)?)?");
 
+    /** Text that an import could take for a number or a blob, or split at a separator that it detects. */
+    private static final Pattern MISREAD = Pattern.compile(
+            "\\A(?:[-+\u2212]?(?:[.,]?\\d[\\d.,'\u2019\\h]*+(?:[eE][-+]?\\d++)?|Inf)|[xX]'\\p{XDigit}*+')\\z|[,;|]");
+
     String of(@Nullable Object value) {
         if (value == null) {
             return nullValue.isEmpty() ? "" : quoted(nullValue);
@@ -33,6 +37,9 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
         String text = CellText.of(value);
         if (!exact && needsProtection(value, text)) {
             return quoted("'" + text);
+        }
+        if (exact && value instanceof String && MISREAD.matcher(text).find()) {
+            return inQuotes(text);
         }
         // Where spreadsheets expect semicolons, they expect decimal commas too.
         boolean decimalComma = spreadsheet && value instanceof Double && separator.equals(";");
@@ -60,6 +67,10 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
             char c = text.charAt(i);
             quotes = c == '"' || c < ' ' || !tabs && (c == ',' || c == ';');
         }
-        return quotes ? '"' + text.replace("\"", "\"\"") + '"' : text;
+        return quotes ? inQuotes(text) : text;
+    }
+
+    private static String inQuotes(String text) {
+        return '"' + text.replace("\"", "\"\"") + '"';
     }
 }

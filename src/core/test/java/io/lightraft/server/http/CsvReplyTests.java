@@ -27,7 +27,7 @@ class CsvReplyTests extends HttpApiTestBase {
         RawHttp.Reply reply = get("text/csv", QUERY, "");
         assertThat(reply.header("Content-Type")).isEqualTo("text/csv;charset=utf-8");
         assertThat(reply.body()).isEqualTo("n,formula,code,name\r\n-1.5,'=1+1,007,\"Zoë, Jr.\"\r\n");
-        assertThat(get("text/csv", QUERY, "&exact&noheaders").body()).isEqualTo("-1.5,=1+1,007,\"Zoë, Jr.\"\r\n");
+        assertThat(get("text/csv", QUERY, "&exact&noheaders").body()).isEqualTo("-1.5,=1+1,\"007\",\"Zoë, Jr.\"\r\n");
         assertThat(get("text/csv", QUERY, "&excel&separator=%3B").body())
                 .isEqualTo("\uFEFFn;formula;code;name\r\n-1,5;'=1+1;'007;\"Zoë, Jr.\"\r\n");
         assertThat(http.send("POST /db/query HTTP/1.1", "Accept: text/csv\r\n", "[[\"SELECT ? AS a WHERE 0\", 1]]")
