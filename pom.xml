@@ -43,7 +43,7 @@
     <night-config.version>3.8.3</night-config.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.6.0</jline.version>
-    <fastcsv.version>4.1.0</fastcsv.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <re2j.version>1.8</re2j.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>

@@ -267,13 +267,20 @@ paths:
         - { name: format, in: query, schema: { type: string, enum: [csv, tsv, json, ndjson, sqlite] } }
         - { name: encoding, in: query, schema: { type: string } }
         - { name: delimiter, in: query, schema: { type: string }, description: "The field delimiter: one character, or tab." }
-        - { name: quote, in: query, schema: { type: string }, description: "The quote character, or none." }
+        - { name: quote, in: query, schema: { type: string }, description: "The quote character, none, or loose." }
         - { name: skip, in: query, schema: { type: integer }, description: Lines to skip at the start. }
+        - { name: skip-last, in: query, schema: { type: integer }, description: Lines to skip at the end. }
         - { name: header, in: query, schema: { type: string, enum: ["true", "false", match] } }
+        - { name: ragged, in: query, schema: { type: boolean }, allowEmptyValue: true, description: Allow rows with fewer or more fields. }
+        - { name: exact, in: query, schema: { type: boolean }, allowEmptyValue: true, description: The file is an export with exact. }
+        - { name: dry-run, in: query, schema: { type: boolean }, allowEmptyValue: true, description: "Change nothing, and return the first rows." }
+        - { name: foreign_keys, in: query, schema: { type: boolean }, description: "As the pragma. Default: the cluster's foreignKeys." }
+        - { name: recursive_triggers, in: query, schema: { type: boolean }, description: As the pragma. }
+        - { name: ignore_check_constraints, in: query, schema: { type: boolean }, description: As the pragma. }
         - { name: decimal, in: query, schema: { type: string, enum: [point, comma] } }
         - { name: "null", in: query, schema: { type: string }, description: The text that means NULL. }
         - { name: text, in: query, schema: { type: string }, description: "Columns to keep as text, or *." }
-        - { name: key, in: query, schema: { type: string }, description: The JSON key that holds the rows. }
+        - { name: key, in: query, schema: { type: string }, description: "The JSON key that holds the rows, such as result.records." }
         - { name: ignore-unknown, in: query, schema: { type: boolean }, allowEmptyValue: true }
         - name: progress
           in: query
@@ -297,8 +304,37 @@ paths:
                 properties:
                   tables: { type: array, items: { type: object } }
                   notes: { type: array, items: { type: string } }
+                  readAs: { type: string }
+                  dryRun: { type: boolean }
         default:
           description: Nothing was imported, unless the status is 500; the outcome is then unknown.
+          content:
+            application/json:
+              schema: { type: object, properties: { error: { type: string } } }
+
+  /db/preview-import:
+    post:
+      tags: [Whole databases]
+      operationId: previewImport
+      x-role: write
+      summary: The same as /db/import with dry-run, and takes all its parameters.
+      description: An older node answers 404 here, whereas it would ignore dry-run and import the file.
+      parameters:
+        - { name: table, in: query, schema: { type: string }, example: previewed, description: The table. }
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
+          application/json:
+            example: [{ id: 1, name: Ann }]
+      responses:
+        "200":
+          description: What an import would do. Each table has its firstRows, as SQL literals.
+          content:
+            application/json:
+              schema: { type: object }
+        default:
+          description: The file would be refused.
           content:
             application/json:
               schema: { type: object, properties: { error: { type: string } } }

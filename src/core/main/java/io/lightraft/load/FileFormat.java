@@ -29,13 +29,11 @@ public enum FileFormat {
             "a PostgreSQL dump",
             "\\APGDMP|^-- PostgreSQL database (cluster )?dump|^SET (client_encoding|statement_timeout|search_path) ="
                     + "|^COPY [^\n]{1,2000} FROM stdin;",
-            "SQLite can't run it. Create the tables in SQLite's dialect, export each with psql's \\copy TABLE TO"
-                    + " 'TABLE.csv' CSV HEADER, then run: lightraft import TABLE.csv"),
+            "SQLite can't run it. Import from the running database: lightraft import jdbc:postgresql://HOST/DB --driver JAR"),
     MYSQL(
             "a MySQL or MariaDB dump",
             "^-- (MySQL|MariaDB|phpMyAdmin SQL) dump|^/\\*M?!\\d{5}|^LOCK TABLES `|\\) ENGINE ?= ?(InnoDB|MyISAM)",
-            "SQLite can't run it. Create the tables in SQLite's dialect, export each as CSV with a header, then run:"
-                    + " lightraft import TABLE.csv"),
+            "SQLite can't run it. Import from the running database: lightraft import jdbc:mariadb://HOST/DB --driver JAR"),
     SQL(
             "an SQL script",
             "\\A(\\s|--[^\n]*+|/\\*.*?\\*/)*+(CREATE\\s+(TABLE|VIEW|INDEX|UNIQUE|VIRTUAL|TRIGGER)\\s|INSERT\\s+(INTO|OR)\\s"

@@ -2,178 +2,270 @@ package io.lightraft.load.imports;
 
 import static io.lightraft.load.imports.ImportException.shown;
 
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the values of one column have in common: whether they are numbers, and in which {@link NumberStyle}. */
+/** What the values of one column prove: whether they are numbers, in which {@link NumberStyle}, or something else. */
 final class ColumnProfile {
 
     private static final long MAX_EXACT_INTEGER = 1L << 53;
+    private static final int MAX_SAMPLE_CHARS = 100;
+
+    private static final Pattern ONE_DECIMAL = Pattern.compile("\\d+\\.\\d");
+    private static final Pattern PADDED_DECIMAL = Pattern.compile("\\d+\\.\\d0");
+    private static final Pattern TRUTH_WORD = Pattern.compile("[tf]|(?i:true|false)");
+
+    /** What SQLite's date functions read. */
+    private static final Pattern ISO_TIME = Pattern.compile(
+            "\\d{4}-\\d\\d-\\d\\d|(\\d{4}-\\d\\d-\\d\\d[ T])?\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)? ?(Z|[-+]\\d\\d:\\d\\d)?");
 
     /** A value and where it was found. */
     record Sample(long line, String text) {
+        Sample {
+            text = text.length() > MAX_SAMPLE_CHARS ? text.substring(0, MAX_SAMPLE_CHARS) : text;
+        }
+
         @Override
         public String toString() {
             return "line " + line + " has " + shown(text);
         }
     }
 
+    /** The kinds of value of which the first is remembered. */
+    enum Trait {
+        ANY,
+        BLOB,
+        TRUTH_VALUE,
+        /** A number or blob in quotes that it doesn't need. */
+        QUOTED,
+        /** A number in both styles, but not the same, such as 1.234. */
+        AMBIGUOUS,
+        /** An integer beyond 64 bits. */
+        OVERSIZED,
+        /** An integer that a REAL would round. */
+        LARGE_INTEGER,
+        /** It resembles a number, but SQLite would write that differently: 007, 1.50, 1,5. */
+        UNUSUAL_NUMBER,
+        PLUS_SIGN,
+        NEGATIVE,
+        /** Like 1.1. Together with one like 1.10, it suggests version numbers. */
+        ONE_DECIMAL,
+        PADDED_DECIMAL,
+        NO_TRUTH_WORD,
+        NO_BASE64,
+        NO_TIME
+    }
+
     /** The values as read in one style. */
     static final class Reading {
         long numbers;
+        boolean hasIntegers;
         boolean hasReals;
-        boolean hasFractions;
-        boolean hasLargeIntegers;
+        boolean hasFiniteNumbers;
+        boolean hasDecimalMark;
 
         /** The first value that is no number. */
         @Nullable
         Sample other;
 
+        /** The first value that is a number in this style only. */
+        @Nullable
+        Sample proof;
+
         /** The first number with thousands separators. */
         @Nullable
         Sample grouped;
 
-        void add(@Nullable Number number) {
-            numbers += number == null ? 0 : 1;
-            hasReals |= number instanceof Double;
-            hasLargeIntegers |=
-                    number instanceof Long whole && (whole > MAX_EXACT_INTEGER || whole < -MAX_EXACT_INTEGER);
-        }
-
-        /** Returns the column type that holds all the numbers exactly, or null if there is none. */
+        /** The first number that is not whole. */
         @Nullable
-        String type() {
-            return !hasReals ? "INTEGER" : hasLargeIntegers ? null : "REAL";
+        Sample fraction;
+
+        private void add(long line, String text, @Nullable Number number) {
+            if (number == null) {
+                other = other == null ? new Sample(line, text) : other;
+                return;
+            }
+            numbers++;
+            hasIntegers |= number instanceof Long;
+            hasReals |= number instanceof Double;
+            hasFiniteNumbers |= Double.isFinite(number.doubleValue());
+            if (fraction == null && number instanceof Double real && real != Math.rint(real)) {
+                fraction = new Sample(line, text);
+            }
         }
     }
 
+    private final TargetKind kind;
     private final Reading point = new Reading();
     private final Reading comma = new Reading();
+    private final Map<Trait, Sample> firsts = new EnumMap<>(Trait.class);
 
-    /** The number of values that are not NULL or empty. */
+    /** The number of values that are not NULL or blank. */
     long values;
 
-    /** Whether SQLite's column affinity would turn each value that is a number into the right one. */
-    boolean isPlain = true;
+    long blobs;
 
-    @Nullable
-    Sample first;
+    /** The numbers that have their type from the file, or would get it from {@link Conversion#LITERALS}. */
+    long literalNumbers;
 
-    /** The first value that is a number in both styles, but not the same, such as 1.234. */
-    @Nullable
-    Sample ambiguous;
-
-    /** The first integer beyond 64 bits. */
-    @Nullable
-    Sample oversized;
-
-    /** The first value like 1.10, and whether there is one like 1.1. Together they suggest version numbers. */
-    private @Nullable Sample paddedDecimal;
-
-    private boolean hasOneDecimal;
+    ColumnProfile(TargetKind kind) {
+        this.kind = kind;
+    }
 
     Reading in(NumberStyle style) {
         return style == NumberStyle.POINT ? point : comma;
     }
 
-    /** Adds a value that has its own type. */
-    void addTyped(long line, Object value) {
-        values++;
-        point.add(value instanceof Number number ? number : null);
-        if (value instanceof String text) {
-            checkSize(line, text);
-            if (point.other == null) {
-                point.other = new Sample(line, text);
-                first = point.other;
-            }
+    @Nullable
+    Sample first(Trait trait) {
+        return firsts.get(trait);
+    }
+
+    boolean has(Trait trait) {
+        return firsts.containsKey(trait);
+    }
+
+    private void mark(Trait trait, long line, String text) {
+        if (!has(trait)) {
+            firsts.put(trait, new Sample(line, text));
         }
     }
 
-    private void checkSize(long line, String text) {
-        if (oversized == null && NumberStyle.isOversized(text)) {
-            oversized = new Sample(line, text);
+    /** Counts a value about which there is nothing to decide. */
+    void count(long line, String written) {
+        values++;
+        mark(Trait.ANY, line, written);
+    }
+
+    void addTruthValue(long line, String written) {
+        count(line, written);
+        mark(Trait.TRUTH_VALUE, line, written);
+    }
+
+    /** Adds a value whose type is known. */
+    void addTyped(long line, Object value, String written) {
+        count(line, written);
+        if (value instanceof byte[]) {
+            blobs++;
+            mark(Trait.BLOB, line, written);
+        } else if (value instanceof Number number) {
+            literalNumbers++;
+            addReadings(line, written, number, number);
+        } else {
+            addReadings(line, written, null, null);
         }
     }
 
     /**
      * Adds text that may stand for a number.
      *
-     * @param conversion the style in which the caller needs the number, if it does
-     * @return that number, or null
+     * @param digits the text to parse in place of the written one
      */
-    @Nullable
-    Number addText(long line, String text, @Nullable NumberStyle conversion) {
-        if (text.isBlank()) {
-            isPlain = false;
-            return null;
+    void addText(long line, String written, String digits, boolean isQuoted) {
+        count(line, written);
+        if (isQuoted) {
+            mark(Trait.QUOTED, line, written);
         }
-        if (values++ == 0) {
-            first = new Sample(line, text);
+        if (NumberStyle.isShortInteger(digits)) { // most numbers in most files
+            Long number = Long.valueOf(digits);
+            literalNumbers += isQuoted ? 0 : 1;
+            addReadings(line, written, number, number);
+            return;
         }
-        // This runs for each value of a file, so the usual cases are recognized without parsing them.
-        int length = text.length();
-        int start = text.charAt(0) == '-' ? 1 : 0;
-        int end = NumberStyle.skipDigits(text, start);
-        boolean isShort =
-                end > start && length <= NumberStyle.SAFE_DIGITS && (text.charAt(start) != '0' || end == start + 1);
-        if (isShort && end == length && !text.equals("-0")) {
-            point.numbers++;
-            comma.numbers++;
-            return conversion == null ? null : Long.valueOf(text);
+        Number withPoint = NumberStyle.POINT.parse(digits);
+        Number withComma = NumberStyle.COMMA.parse(digits);
+        addReadings(line, written, withPoint, withComma);
+        addSpelling(NumberStyle.POINT, line, digits, withPoint, withComma);
+        addSpelling(NumberStyle.COMMA, line, digits, withComma, withPoint);
+        if (withPoint != null && withComma != null && !withPoint.equals(withComma)) {
+            mark(Trait.AMBIGUOUS, line, written);
         }
-        boolean isDecimal = isShort
-                && end < length - 1
-                && text.charAt(end) == '.'
-                && NumberStyle.skipDigits(text, end + 1) == length;
-        if (isDecimal) {
-            hasOneDecimal |= length == end + 2;
-            if (paddedDecimal == null && length == end + 3 && text.endsWith("0")) {
-                paddedDecimal = new Sample(line, text);
-            }
+        if (!kind.isNumeric()) {
+            addShape(line, written, withPoint != null || withComma != null, isQuoted);
         }
-        // The profile must not depend on the conversion, which is chosen from it. Three decimals may be thousands.
-        if (isDecimal && conversion == null && comma.other != null && length != end + 4) {
-            point.numbers++;
-            point.hasReals = true;
-            point.hasFractions = true;
-            return null;
-        }
-        checkSize(line, text);
-        Number withPoint = read(NumberStyle.POINT, line, text);
-        Number withComma = read(NumberStyle.COMMA, line, text);
-        if (ambiguous == null && withPoint != null && withComma != null && !withPoint.equals(withComma)) {
-            ambiguous = new Sample(line, text);
-        }
-        isPlain &= isDecimal || withPoint == null && withComma == null;
-        return conversion == null ? null : conversion == NumberStyle.POINT ? withPoint : withComma;
     }
 
-    private @Nullable Number read(NumberStyle style, long line, String text) {
+    private void addReadings(long line, String text, @Nullable Number withPoint, @Nullable Number withComma) {
+        point.add(line, text, withPoint);
+        comma.add(line, text, withComma);
+        Number number = withPoint != null ? withPoint : withComma;
+        if (number == null) {
+            addWord(line, text);
+            return;
+        }
+        if (number.doubleValue() < 0) {
+            mark(Trait.NEGATIVE, line, text);
+        } else if (text.stripLeading().startsWith("+")) {
+            mark(Trait.PLUS_SIGN, line, text);
+        }
+        if (number instanceof Long whole && (whole > MAX_EXACT_INTEGER || whole < -MAX_EXACT_INTEGER)) {
+            mark(Trait.LARGE_INTEGER, line, text);
+        }
+    }
+
+    private void addWord(long line, String text) {
+        if (NumberStyle.isOversized(text)) {
+            mark(Trait.OVERSIZED, line, text);
+        }
+        if (!has(Trait.NO_TRUTH_WORD) && !TRUTH_WORD.matcher(text).matches()) {
+            mark(Trait.NO_TRUTH_WORD, line, text);
+        }
+        if (kind == TargetKind.TIME && !ISO_TIME.matcher(text).matches()) {
+            mark(Trait.NO_TIME, line, text);
+        }
+    }
+
+    private void addSpelling(
+            NumberStyle style, long line, String text, @Nullable Number number, @Nullable Number rival) {
+        if (number == null) {
+            return;
+        }
         Reading reading = in(style);
-        Number number = style.parse(text);
-        reading.add(number);
-        if (number != null) {
-            reading.hasFractions |= text.indexOf(style.mark) >= 0;
-            if (reading.grouped == null && style.isGrouped(text)) {
-                reading.grouped = new Sample(line, text);
-            }
-        } else if (reading.other == null) {
-            reading.other = new Sample(line, text);
+        reading.hasDecimalMark |= text.indexOf(style.mark) >= 0;
+        if (reading.grouped == null && style.isGrouped(text)) {
+            reading.grouped = new Sample(line, text);
         }
-        return number;
+        if (reading.proof == null && rival == null) {
+            reading.proof = new Sample(line, text);
+        }
     }
 
-    /** Returns a number whose last zero may be significant, or null. */
-    @Nullable
-    Sample possibleVersion() {
-        return hasOneDecimal ? paddedDecimal : null;
+    /** Records what speaks against reading a number in a column that is not declared for them. */
+    private void addShape(long line, String text, boolean isNumber, boolean isQuoted) {
+        if (kind == TargetKind.BYTES && !has(Trait.NO_BASE64) && Conversion.base64(text) == null) {
+            mark(Trait.NO_BASE64, line, text);
+        }
+        if (isQuoted) {
+            return;
+        }
+        if (isNumber && Literals.number(text) != null) {
+            literalNumbers++;
+        } else if (!has(Trait.UNUSUAL_NUMBER) && (isNumber || Literals.resemblesOne(text))) {
+            mark(Trait.UNUSUAL_NUMBER, line, text);
+        }
+        if (!isNumber) {
+            return;
+        }
+        if (!has(Trait.ONE_DECIMAL) && ONE_DECIMAL.matcher(text).matches()) {
+            mark(Trait.ONE_DECIMAL, line, text);
+        } else if (!has(Trait.PADDED_DECIMAL) && PADDED_DECIMAL.matcher(text).matches()) {
+            mark(Trait.PADDED_DECIMAL, line, text);
+        }
     }
 
-    /** Returns the style if the column can only be read in that one, and has fractions. */
+    /** Returns the type that holds all the numbers exactly, or null if there is none. */
     @Nullable
-    NumberStyle provenStyle() {
-        if (point.other == null && comma.other != null && point.hasFractions) {
-            return NumberStyle.POINT;
+    String numberType(NumberStyle style) {
+        if (!in(style).hasReals) {
+            return "INTEGER";
         }
-        return comma.other == null && point.other != null && comma.hasFractions ? NumberStyle.COMMA : null;
+        return has(Trait.LARGE_INTEGER) ? null : "REAL";
+    }
+
+    /** Whether all values are numbers with a decimal comma, and some can't be read otherwise. */
+    boolean provesDecimalComma() {
+        return comma.other == null && comma.proof != null;
     }
 }

@@ -1,184 +1,286 @@
 package io.lightraft.load.imports;
 
-import static io.lightraft.load.imports.ImportException.shown;
+import static io.lightraft.load.imports.NumberStyle.COMMA;
+import static io.lightraft.load.imports.NumberStyle.POINT;
 
 import io.lightraft.load.imports.ColumnProfile.Reading;
 import io.lightraft.load.imports.ColumnProfile.Sample;
+import io.lightraft.load.imports.ColumnProfile.Trait;
+import io.lightraft.load.imports.RowSource.Syntax;
 import io.lightraft.sql.schema.Affinity;
-import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
-import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Decides from the profiles of a file's columns what type each gets, and how its values are converted. */
+/** Decides the type of one column and the conversion of its values, from its declared type and its own values. */
 final class ColumnTypes {
 
     private static final Pattern LOCAL_DATE = Pattern.compile(
-            "(\\d\\d?([./-])\\d\\d?\\2\\d{4}|\\d{4}/\\d\\d?/\\d\\d?|\\d\\d?[ -]\\p{L}{3,9}[ -]\\d{4})( .*)?");
+            "(\\d\\d?([./-])\\d\\d?\\2(\\d\\d){1,2}|\\d{4}/\\d\\d?/\\d\\d?|\\d\\d?[ -]\\p{L}{3,9}[ -]\\d{4})( .*)?");
 
-    private static final Pattern AMOUNT = Pattern.compile("-?\\p{Sc}\\h?-?\\d[\\d.,]*|-?\\d[\\d.,]*\\h?[\\p{Sc}%]");
+    private static final Pattern NULL_WORD = Pattern.compile("(?i)null|\\\\N|#?n/?a|nan|none|nil|-+");
 
-    /**
-     * @param type for a new column
-     * @param conversion the style in which numbers are parsed; null to leave the values as they are
-     * @param note for the user
-     * @param ambiguity why the file can't be imported without an option
-     */
-    record Decision(
-            String type,
-            @Nullable NumberStyle conversion,
-            @Nullable String note,
-            @Nullable String ambiguity) {
+    private final FileColumn column;
+    private final ColumnProfile profile;
+    private final @Nullable NumberStyle given;
+    private final Syntax syntax;
+    private final boolean fileHasDecimalCommas;
+    private final String textOption;
 
-        static Decision text(@Nullable String note) {
-            return new Decision("TEXT", null, note, null);
-        }
+    /** @param fileHasDecimalCommas whether some column proves them. That raises doubts about others, but settles none */
+    ColumnTypes(FileColumn column, @Nullable NumberStyle given, Syntax syntax, boolean fileHasDecimalCommas) {
+        this.column = column;
+        this.given = given;
+        this.syntax = syntax;
+        this.fileHasDecimalCommas = fileHasDecimalCommas;
+        profile = column.profile;
+        textOption = "--text \"" + column.name + "\"";
     }
 
-    private final ImportOptions options;
-    private final @Nullable Character delimiter;
-
-    /** The style that some columns prove, unless others prove the opposite. */
-    private final @Nullable NumberStyle styleOfFile;
-
-    /** Whether a column with fractions has thousands separators, which makes them likely in the others too. */
-    private final boolean groupsDigits;
-
-    /** @param delimiter of a CSV file; null if the values have their own types */
-    ColumnTypes(ImportOptions options, @Nullable Character delimiter, List<ColumnProfile> profiles) {
-        this.options = options;
-        this.delimiter = delimiter;
-        List<NumberStyle> proven = profiles.stream()
-                .map(ColumnProfile::provenStyle)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
-        styleOfFile = proven.size() == 1 ? proven.get(0) : null;
-        groupsDigits = profiles.stream().anyMatch(profile -> {
-            NumberStyle style = profile.provenStyle();
-            return style != null && profile.in(style).grouped != null;
-        });
+    ColumnDecision decide() {
+        if (syntax == Syntax.EXACT) {
+            return column.kind == TargetKind.NEW ? withOwnTypes() : ColumnDecision.TEXT;
+        }
+        ColumnDecision decision = switch (column.kind) {
+            case AS_WRITTEN, TEXT -> ColumnDecision.TEXT;
+            case INTEGER, DECIMAL -> ofNumbers();
+            case BOOLEAN -> ofTruthValues();
+            case BYTES -> ofBytes();
+            case TIME -> ofTimes();
+            case NEW, ANY -> ofUndeclared();
+        };
+        return decision.notingIf(profile.has(Trait.TRUTH_VALUE), "true and false were stored as 1 and 0")
+                .notingIf(profile.has(Trait.BLOB), "hexadecimal was stored as bytes. To keep it as text, use --text");
     }
 
-    /** @param existing the column that is filled; null for a new one */
-    Decision decide(String name, ColumnProfile profile, @Nullable TableColumn existing) {
-        if (options.keepsText(name) || existing != null && isText(existing)) {
-            return Decision.text(null);
+    private ColumnDecision ofNumbers() {
+        NumberStyle style = decimalMark();
+        if (style == null) {
+            return askForDecimalMark();
         }
-        boolean numeric = existing != null && isNumeric(existing);
-        String column = "column " + shown(name);
-        if (delimiter == null) {
-            return ofTyped(column, profile, existing);
-        }
-        Reading point = profile.in(NumberStyle.POINT);
-        Reading comma = profile.in(NumberStyle.COMMA);
-        NumberStyle style = options.decimal();
-        if (style == null && point.numbers != comma.numbers) {
-            style = point.numbers > comma.numbers ? NumberStyle.POINT : NumberStyle.COMMA;
-        } else if (style == null && profile.ambiguous != null && (numeric || point.other == null)) {
-            style = styleOfFile != null || delimiter == ';' || point.grouped != null && (numeric || delimiter != ',')
-                    ? styleOfFile
-                    : NumberStyle.POINT;
-            if (style == null) {
-                return new Decision(
-                        "TEXT",
-                        null,
-                        null,
-                        column + " is ambiguous: " + profile.ambiguous
-                                + ", where the separator may mark decimals or thousands. Use --decimal point or --decimal"
-                                + " comma to name the decimal mark, or --text " + shown(name));
-            }
-        } else if (style == null) {
-            style = profile.isPlain || styleOfFile == null ? NumberStyle.POINT : styleOfFile;
-        }
-        boolean byAffinity = profile.isPlain && style == NumberStyle.POINT && (numeric || existing == null);
         Reading reading = profile.in(style);
-        if (numeric) {
-            return new Decision("", byAffinity ? null : style, notNumeric(column, reading), null);
+        Sample large = profile.first(Trait.LARGE_INTEGER);
+        return numbers("", style)
+                .notingIf(
+                        reading.other != null,
+                        "it is numeric, but " + reading.other
+                                + ". SQLite converts such a value if it can, and stores it" + " as text otherwise"
+                                + nullAdvice(reading.other))
+                .notingIf(
+                        column.kind == TargetKind.INTEGER && reading.fraction != null,
+                        "it is for integers, but " + reading.fraction + ", which was stored with its fraction")
+                .notingIf(large != null && affinity() == Affinity.REAL, "SQLite may round it: " + large);
+    }
+
+    private ColumnDecision ofTruthValues() {
+        Sample other = profile.in(POINT).other;
+        return ColumnDecision.of("", Conversion.DECIMAL_POINT)
+                .notingIf(
+                        other != null,
+                        "it is for truth values, but " + other + ", which stays text" + nullAdvice(other));
+    }
+
+    private ColumnDecision ofBytes() {
+        if (profile.blobs == profile.values) {
+            return ColumnDecision.TEXT;
+        } else if (syntax == Syntax.JSON && !profile.has(Trait.NO_BASE64)) {
+            return ColumnDecision.of("", Conversion.BASE64)
+                    .noting("strings were decoded from Base64. To keep them as text, use --text");
         }
-        String type = reading.type();
-        if (profile.values == 0 || reading.other != null) {
-            return Decision.text(whyText(column, profile, reading));
-        } else if (type == null) {
-            return Decision.text(
-                    column + " was imported as text: it mixes decimals with integers too long for a REAL.");
+        return ColumnDecision.of("", syntax == Syntax.JSON ? Conversion.NONE : Conversion.LITERALS)
+                .noting("it is for bytes, but values other than X'00FF', \\x00ff or 0x00FF were stored as they are");
+    }
+
+    private ColumnDecision ofTimes() {
+        Sample other = profile.first(Trait.NO_TIME);
+        return ColumnDecision.TEXT.notingIf(other != null, keepsDates(other));
+    }
+
+    private static String keepsDates(@Nullable Sample date) {
+        return "dates were kept as they are written: " + date
+                + ". SQLite sorts and computes only with those like 2024-01-31 or 2024-01-31 12:00:00+01:00";
+    }
+
+    private ColumnDecision ofUndeclared() {
+        if (syntax == Syntax.JSON || profile.blobs > 0 || quotesMarkText() || mixesLiterals()) {
+            return withOwnTypes();
         }
-        Sample doubtful = options.decimal() == null ? doubtful(profile, style) : null;
-        boolean mayBeCode = options.decimal() == null && !reading.hasFractions;
-        Sample altered = mayBeCode ? reading.grouped : profile.possibleVersion();
-        String note = altered == null
-                ? null
-                : column + " holds numbers: " + altered + ". To keep them as written, use --text " + shown(name) + ".";
-        return doubtful == null
-                ? new Decision(type, byAffinity ? null : style, note, null)
-                : Decision.text(column + " is text: " + doubtful + ". If that is a number, use --decimal "
-                        + AsciiCase.lower(style.name()) + ".");
+        boolean areAllNumbers = profile.in(POINT).other == null || profile.in(COMMA).other == null;
+        if (!areAllNumbers || !(profile.in(POINT).hasFiniteNumbers || profile.in(COMMA).hasFiniteNumbers)) {
+            return text(profile.in(profile.in(POINT).numbers >= profile.in(COMMA).numbers ? POINT : COMMA));
+        }
+        NumberStyle style = decimalMark();
+        if (style == null) {
+            boolean mayBeLists = syntax == Syntax.COMMAS && profile.in(POINT).grouped != null;
+            return mayBeLists
+                    ? ColumnDecision.TEXT.noting("it is text: " + profile.first(Trait.AMBIGUOUS)
+                            + ". If that is a number, name its decimal mark with --decimal point or --decimal comma")
+                    : askForDecimalMark();
+        }
+        return profile.in(style).other == null ? undeclaredNumbers(style) : text(profile.in(style));
+    }
+
+    /** Banks quote their amounts and nothing else, so quoted decimals alone are no sign of text. */
+    private boolean quotesMarkText() {
+        Reading point = profile.in(POINT);
+        boolean mayBeAmounts = point.other == null && point.hasDecimalMark && profile.literalNumbers == 0;
+        return profile.has(Trait.QUOTED) && !mayBeAmounts;
+    }
+
+    /** A column without a type may hold numbers beside text. One that also has 007 or 1.50 holds only text. */
+    private boolean mixesLiterals() {
+        boolean isAmbiguous = profile.has(Trait.AMBIGUOUS) && (syntax != Syntax.COMMAS || given == COMMA);
+        return column.kind == TargetKind.ANY
+                && profile.in(POINT).other != null
+                && !profile.has(Trait.UNUSUAL_NUMBER)
+                && !isAmbiguous;
+    }
+
+    private ColumnDecision withOwnTypes() {
+        Reading reading = profile.in(POINT);
+        Sample quoted = profile.first(Trait.QUOTED);
+        boolean isNew = column.kind == TargetKind.NEW;
+        Conversion conversion = syntax == Syntax.JSON || syntax == Syntax.EXACT ? Conversion.NONE : Conversion.LITERALS;
+        if (profile.literalNumbers + profile.blobs == 0) {
+            if (syntax == Syntax.EXACT || !isNew) {
+                return ColumnDecision.TEXT;
+            }
+            return quoted == null || reading.other != null
+                    ? text(reading)
+                    : ColumnDecision.TEXT.noting("it is text, as its numbers are in quotes: " + quoted
+                            + ". To read them as numbers, use --decimal point");
+        } else if (profile.blobs == profile.values) {
+            return ColumnDecision.of("BLOB", Conversion.NONE);
+        } else if (profile.literalNumbers < profile.values) {
+            Sample text = reading.other != null ? reading.other : quoted;
+            return ColumnDecision.of("", conversion)
+                    .notingIf(isNew, "it has no type, as it mixes types" + (text == null ? "" : ": " + text));
+        }
+        String type = profile.numberType(POINT);
+        boolean keepsIntegers = syntax == Syntax.EXACT && reading.hasIntegers && reading.hasReals;
+        return ColumnDecision.of(type == null || keepsIntegers ? "" : type, conversion);
+    }
+
+    private ColumnDecision undeclaredNumbers(NumberStyle style) {
+        Reading reading = profile.in(style);
+        String type = profile.numberType(style);
+        Sample plus = profile.first(Trait.PLUS_SIGN);
+        Sample doubtful = given == null ? doubtful(style) : null;
+        if (type == null) {
+            return ColumnDecision.TEXT.noting("it is text, as it mixes decimals with integers too long for a REAL");
+        } else if (plus != null && !profile.has(Trait.NEGATIVE) && !reading.hasDecimalMark) {
+            return ColumnDecision.TEXT.noting("it is text, as it may hold phone numbers: " + plus);
+        } else if (doubtful != null) {
+            return ColumnDecision.TEXT.noting("it is text: " + doubtful + ". If that is a number, use --decimal "
+                    + AsciiCase.lower(style.name()));
+        }
+        Sample altered = mayHaveBeenText(reading);
+        return numbers(type, style)
+                .notingIf(
+                        altered != null,
+                        "it holds numbers: " + altered + ". To keep them as written, use " + textOption);
     }
 
     /** Returns a value that could as well be a list, a phone number or an IP address. */
-    private @Nullable Sample doubtful(ColumnProfile profile, NumberStyle style) {
+    private @Nullable Sample doubtful(NumberStyle style) {
         Reading reading = profile.in(style);
-        if (style == NumberStyle.COMMA && reading.hasFractions && Objects.equals(delimiter, ',')) {
-            return Objects.requireNonNullElse(profile.in(NumberStyle.POINT).other, profile.first);
+        if (style == COMMA && reading.hasDecimalMark && syntax == Syntax.COMMAS) {
+            return reading.proof;
+        } else if (profile.has(Trait.PLUS_SIGN) && !profile.has(Trait.NEGATIVE)) {
+            return profile.first(Trait.PLUS_SIGN);
         }
-        return reading.hasFractions || groupsDigits && style == styleOfFile ? null : reading.grouped;
+        return reading.hasDecimalMark ? null : reading.grouped;
     }
 
-    private static Decision ofTyped(String column, ColumnProfile profile, @Nullable TableColumn existing) {
-        Reading reading = profile.in(NumberStyle.POINT);
-        if (existing != null) {
-            Sample other = reading.other;
-            boolean odd = isNumeric(existing) && other != null && NumberStyle.POINT.parse(other.text()) == null;
-            return new Decision("", null, odd ? notNumeric(column, reading) : null, null);
-        } else if (reading.numbers == 0) {
-            return Decision.text(whyText(column, profile, reading));
-        } else if (reading.other != null) {
-            return new Decision(
-                    "", null, column + " has no type, as it mixes numbers and text: " + reading.other + ".", null);
+    /** Returns a number whose spelling may matter: a code, a version, or one in quotes. */
+    private @Nullable Sample mayHaveBeenText(Reading reading) {
+        if (reading.grouped != null && !reading.hasDecimalMark) {
+            return reading.grouped;
+        } else if (profile.has(Trait.ONE_DECIMAL) && profile.has(Trait.PADDED_DECIMAL)) {
+            return profile.first(Trait.PADDED_DECIMAL);
         }
-        return new Decision(Objects.requireNonNullElse(reading.type(), ""), null, null, null);
+        return profile.first(Trait.QUOTED);
     }
 
-    private static @Nullable String notNumeric(String column, Reading reading) {
-        return reading.other == null
-                ? null
-                : column + " is numeric, but " + reading.other + ". SQLite converts such a value if it can, and stores"
-                        + " it as text otherwise.";
-    }
-
-    private static @Nullable String whyText(String column, ColumnProfile profile, Reading reading) {
-        if (reading.other != null && 2 * reading.numbers >= profile.values) {
-            return column + " is text, although most of its values are numbers: " + reading.other + ".";
-        } else if (profile.first != null
-                && LOCAL_DATE.matcher(profile.first.text()).matches()) {
-            return column + " keeps its dates as they are written: " + profile.first
-                    + ". SQLite sorts and computes only with dates like 2024-01-31.";
-        } else if (profile.first != null && AMOUNT.matcher(profile.first.text()).matches()) {
-            return column + " is text, as its numbers have a unit: " + profile.first + ".";
+    private ColumnDecision numbers(String type, NumberStyle style) {
+        ColumnDecision decision = ColumnDecision.of(type, Conversion.of(style));
+        Reading reading = profile.in(style);
+        if (style == given) {
+            return decision;
+        } else if (given != null && reading.proof != null) {
+            return decision.noting("--decimal doesn't apply to it, as " + reading.proof);
+        } else if (style == COMMA) {
+            return decision.noting("numbers were read like 1.234,5");
+        } else if (reading.proof == null && profile.has(Trait.AMBIGUOUS)) {
+            return decision.noting("the point in numbers like 1.250 was taken for the decimal mark, as is usual between"
+                    + " commas. If it separates thousands, use --decimal comma");
         }
-        return null;
+        return decision.notingIf(reading.grouped != null, "numbers were read like 1,234.5");
     }
 
-    /** Returns a column's type as reports show it. */
-    static String typeOf(TableColumn column) {
-        return column.type().toUpperCase(Locale.ROOT);
+    /** Returns null if neither the user nor the column's own values settle it. */
+    private @Nullable NumberStyle decimalMark() {
+        if (given != null) {
+            boolean isDisproved = profile.in(given).proof == null && profile.in(given.opposite()).proof != null;
+            return isDisproved && column.kind.isNumeric() ? given.opposite() : given;
+        }
+        boolean provesPoint = profile.in(POINT).proof != null;
+        boolean provesComma = profile.in(COMMA).proof != null;
+        if (provesPoint && provesComma) {
+            return null;
+        } else if (provesComma) {
+            return COMMA;
+        } else if (provesPoint || !profile.has(Trait.AMBIGUOUS)) {
+            return POINT;
+        }
+        boolean pointIsUsual = syntax != Syntax.OTHER_DELIMITER && !fileHasDecimalCommas;
+        boolean mayBeThousands = column.kind == TargetKind.INTEGER || profile.in(POINT).grouped != null;
+        return pointIsUsual && !mayBeThousands ? POINT : null;
     }
 
-    static boolean isText(TableColumn column) {
-        return Affinity.of(column.type(), true) == Affinity.TEXT;
+    private ColumnDecision askForDecimalMark() {
+        Sample ambiguous = profile.first(Trait.AMBIGUOUS);
+        String problem = ambiguous != null
+                ? ambiguous + ", where the separator may mark decimals or thousands"
+                : profile.in(POINT).proof + ", but " + profile.in(COMMA).proof;
+        return ColumnDecision.asking("the decimal mark is ambiguous: " + problem + ". Name it with --decimal point or"
+                + " --decimal comma" + (column.kind.isNumeric() ? "" : ", or keep the text with " + textOption));
     }
 
-    /** Whether SQLite stores text like 12 as an integer in a column. It does for unknown types such as STRING, too. */
-    static boolean convertsToInteger(TableColumn column) {
-        Affinity affinity = Affinity.of(column.type(), true);
-        return affinity == Affinity.INTEGER || affinity == Affinity.NUMERIC;
+    /** Says why a column is text, where the user may expect something else. */
+    private ColumnDecision text(Reading reading) {
+        ColumnDecision text = ColumnDecision.TEXT;
+        Sample first = profile.first(Trait.ANY);
+        Sample unusual = profile.first(Trait.UNUSUAL_NUMBER);
+        if (first == null) {
+            return text;
+        } else if (unusual != null && affinity() != Affinity.BLOB) {
+            return text.noting("SQLite turns text into a number in a column of its type, if it can: " + unusual);
+        } else if (reading.other != null && 2 * reading.numbers >= profile.values) {
+            return text.noting("it is text, although most of its values are numbers: " + reading.other
+                    + nullAdvice(reading.other));
+        } else if (LOCAL_DATE.matcher(first.text()).matches()) {
+            return text.noting(keepsDates(first));
+        } else if (syntax != Syntax.JSON
+                && CellKind.of(first.text()) == CellKind.AMOUNT
+                && !first.text().matches("\\d+")) {
+            return text.noting("it is text, as its values are no plain numbers: " + reading.other);
+        } else if (first.text().matches("\\\\x\\p{XDigit}*")) {
+            return text.noting("it is text: " + first + ". For bytes, create the table with a BLOB column first");
+        }
+        return text.notingIf(
+                reading.numbers == 0 && !profile.has(Trait.NO_TRUTH_WORD),
+                "true and false were kept as text. For 1 and 0, create the table with a BOOLEAN column first");
     }
 
-    /** Whether a column is meant for numbers. A DATE or a BOOLEAN has the affinity NUMERIC too, but is not. */
-    private static boolean isNumeric(TableColumn column) {
-        return !isText(column) && typeOf(column).matches(".*(INT|REAL|FLOA|DOUB|DEC|NUM).*");
+    private static String nullAdvice(@Nullable Sample other) {
+        if (other == null || !NULL_WORD.matcher(other.text()).matches()) {
+            return "";
+        }
+        return ". If that means NULL, use --null '" + other.text() + "'";
+    }
+
+    private Affinity affinity() {
+        return column.target == null ? Affinity.BLOB : Affinity.of(column.target.type(), true);
     }
 }

@@ -1,110 +1,99 @@
 package io.lightraft.load.imports;
 
-import io.lightraft.load.imports.CsvParser.Fields;
-import io.lightraft.load.imports.ImportOptions.Header;
+import io.lightraft.load.imports.CsvParser.Dialect;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a CSV or TSV file, and the names of its columns. */
 final class CsvRows implements RowSource {
 
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\\x00-\\x1F\",;|]|\\A |\\A\\z| \\z");
+
+    private static final Pattern TOTAL = Pattern.compile("(?iU)\\W*((grand|sub|closing|ending|end|final|new) ?)?"
+            + "(totals?|sum|summe|gesamt(summe)?|balance|saldo|solde|kontostand|合計|合计)\\W*");
+
     private final TextFile file;
     private final CsvLayout layout;
     private final ImportOptions options;
-    private final int maxChars;
-    private final Fields first;
+    private final RowLimit limit;
+    private final CsvRecord first;
     private final boolean hasHeader;
+    private final boolean quotesWithoutNeed;
+    private final boolean quotesMarkText;
     private final List<String> names = new ArrayList<>();
 
-    /** The number of fields that each row needs. */
+    /** The number of fields that each row needs, and how many it may have. */
     private final int required;
 
-    CsvRows(TextFile file, ImportOptions options, @Nullable TargetTable existing, int maxChars, List<String> notes)
+    private final int allowed;
+
+    private Tally emptyRows = new Tally();
+    private Tally unevenRows = new Tally();
+    private Tally repeatedHeaders = new Tally();
+    private @Nullable CsvRecord last;
+
+    /** Counts lines of one kind. */
+    private static final class Tally {
+        private long count;
+        private long firstLine;
+
+        void add(CsvRecord record) {
+            if (count++ == 0) {
+                firstLine = record.line;
+            }
+        }
+
+        void report(String what, List<String> notes) {
+            if (count > 0) {
+                notes.add("line " + firstLine + (count > 1 ? " and " + (count - 1) + " more" : "") + ": " + what);
+            }
+        }
+    }
+
+    CsvRows(TextFile file, ImportOptions options, @Nullable TargetTable existing, RowLimit limit, List<String> notes)
             throws IOException {
         this.file = file;
         this.options = options;
-        this.maxChars = maxChars;
-        Predicate<Fields> isHeader = existing == null ? CsvRows::looksLikeHeader : row -> namesAColumn(row, existing);
-        layout = CsvLayout.detect(file, options, isHeader, maxChars, notes);
-        first = layout.sample().get(0);
-        hasHeader = hasHeader(existing);
+        this.limit = limit;
+        layout = CsvLayout.detect(file, options, existing, limit, notes);
+        first = layout.first();
+        hasHeader = CsvHeader.isPresent(layout.sample(), options, existing, notes);
+        quotesWithoutNeed = !options.exact && hasNeedlessQuotes();
+        quotesMarkText = options.decimal == null && !quotesWithoutNeed && hasUnquotedValue();
         if (hasHeader) {
             first.values.forEach(name -> names.add(name.replace('\u00A0', ' ').strip()));
             required = first.width();
-            int width = layout.sample().stream().mapToInt(Fields::width).max().orElse(0);
+            int width =
+                    layout.sample().stream().mapToInt(CsvRecord::width).max().orElse(0);
             if (names.size() > Math.max(width, RowFile.MAX_COLUMNS)) {
                 names.subList(width, names.size()).clear();
             }
-        } else if (existing != null) {
-            names.addAll(existing.insertableNames());
-            required = names.size();
         } else {
-            names.addAll(Collections.nCopies(first.size(), ""));
+            names.addAll(existing != null ? existing.insertableNames() : Collections.nCopies(first.size(), ""));
             required = names.size();
         }
+        allowed = names.size();
     }
 
-    private boolean hasHeader(@Nullable TargetTable existing) {
-        if (options.header() == Header.YES || options.header() == Header.NO) {
-            return options.header() == Header.YES;
-        } else if (existing == null) {
-            if (options.header() == Header.DETECT) {
-                checkHeaderOfNewTable();
-            }
-            return true;
-        } else if (namesAColumn(first, existing)) {
-            return true;
-        } else if (options.header() == Header.MATCH) {
-            return false;
-        }
-        throw new ImportException(
-                first.line,
-                "the header row matches no column of table " + ImportException.shown(existing.name())
-                        + " (" + String.join(", ", existing.insertableNames())
-                        + "). If it is data, use --no-header. If the"
-                        + " header is further down, use --skip LINES. To fill the columns in order whatever their names, use"
-                        + " both");
+    private boolean hasNeedlessQuotes() {
+        return layout.sample().stream()
+                .anyMatch(record -> record.quoted.stream()
+                        .mapToObj(record.values::get)
+                        .anyMatch(value -> !needsQuotes(value) && !Literals.resemblesOne(value)));
     }
 
-    private void checkHeaderOfNewTable() {
-        List<Fields> rows = layout.sample().subList(1, layout.sample().size());
-        int[] numeric = IntStream.range(0, first.size())
-                .filter(i -> rows.stream().anyMatch(row -> row.isNumber(i)) || rows.isEmpty() && first.isNumber(i))
-                .toArray();
-        if (numeric.length > 0 && IntStream.of(numeric).allMatch(i -> first.isNumber(i))) {
-            throw new ImportException(
-                    first.line,
-                    "the row may be data rather than a header, as it has numbers like"
-                            + " the rows below. Use --header if it names the columns, or else --no-header");
-        }
-        Fields second = rows.isEmpty() ? null : rows.get(0);
-        if (second != null
-                && options.skip() == null
-                && second.size() == first.size()
-                && second.filled() > first.filled() + (first.values.get(0).isBlank() ? 1 : 0)
-                && second.filled() == second.width()
-                && looksLikeHeader(second)) {
-            throw new ImportException(
-                    first.line,
-                    "the header is ambiguous: this row leaves columns without a name,"
-                            + " and line " + second.line + " names them all. Use --skip " + (second.line - 1)
-                            + " to begin there, or --header to begin here");
-        }
+    private boolean hasUnquotedValue() {
+        return layout.sample().stream().anyMatch(record -> record.quoted.nextClearBit(0) < record.width());
     }
 
-    private static boolean namesAColumn(Fields fields, TargetTable table) {
-        return fields.values.stream().anyMatch(name -> table.find(name.strip()) != null);
-    }
-
-    private static boolean looksLikeHeader(Fields fields) {
-        return IntStream.range(0, fields.size())
-                .noneMatch(i ->
-                        fields.isNumber(i) && !(i > 0 && fields.values.get(i).matches("(19|20)\\d\\d")));
+    private boolean needsQuotes(String value) {
+        return value.indexOf(layout.dialect().delimiter()) >= 0
+                || NEEDS_QUOTES.matcher(value).find();
     }
 
     @Override
@@ -113,58 +102,112 @@ final class CsvRows implements RowSource {
     }
 
     @Override
-    public Character delimiter() {
-        return layout.dialect().delimiter();
+    public Syntax syntax() {
+        if (options.exact) {
+            return Syntax.EXACT;
+        }
+        return layout.dialect().delimiter() == ',' ? Syntax.COMMAS : Syntax.OTHER_DELIMITER;
+    }
+
+    @Override
+    public String description() {
+        Dialect dialect = layout.dialect();
+        return "CSV in " + file.charset() + ", delimiter " + dialect.shownDelimiter()
+                + (dialect.padded() ? " with spaces" : "")
+                + (hasHeader ? ", header on line " : ", no header, data from line ") + first.line;
     }
 
     @Override
     public void read(Handler handler) throws IOException {
+        emptyRows = new Tally();
+        unevenRows = new Tally();
+        repeatedHeaders = new Tally();
         int skipped = layout.skippedLines();
-        try (CsvParser parser = new CsvParser(file.reader(skipped), layout.dialect(), skipped, maxChars)) {
-            for (Fields fields; (fields = parser.next()) != null; ) {
-                boolean isBlank = fields.width() == 0 && !(names.size() == 1 && fields.quoted.get(0));
-                boolean isData = !isBlank && (fields.line > first.line || !hasHeader);
-                if (isData && !handler.row(fields.line, values(fields))) {
+        try (CsvParser parser = new CsvParser(file.reader(skipped), layout.dialect(), skipped, limit)) {
+            for (CsvRecord record; (record = parser.next()) != null; ) {
+                if (!isData(record)) {
+                    continue;
+                }
+                if (isUneven(record)) {
+                    acceptUneven(record, parser);
+                } else if (hasHeader && record.values.equals(first.values) && !options.exact) {
+                    repeatedHeaders.add(record);
+                }
+                last = record;
+                if (!handler.row(record.line, values(record))) {
                     return;
                 }
             }
         }
     }
 
-    private @Nullable Object[] values(Fields fields) {
-        if (fields.size() < required || fields.size() > names.size() && fields.width() > names.size()) {
-            throw wrongSize(fields);
+    private boolean isData(CsvRecord record) {
+        if (hasHeader && record.line <= first.line) {
+            return false;
+        } else if (!record.isBlank()) {
+            return true;
+        } else if (record.size() != allowed) {
+            return false;
         }
-        @Nullable Object[] values = new Object[Math.min(fields.size(), names.size())];
-        String nullText = options.nullText();
+        boolean hasEmptyText = !record.quoted.isEmpty() && (allowed == 1 || !quotesWithoutNeed);
+        if (options.exact || hasEmptyText) {
+            return true;
+        }
+        emptyRows.add(record);
+        return false;
+    }
+
+    private boolean isUneven(CsvRecord record) {
+        return record.size() < required || (record.size() > allowed && record.width() > allowed);
+    }
+
+    private void acceptUneven(CsvRecord record, CsvParser parser) throws IOException {
+        if (!options.ragged) {
+            throw new UnevenRow(layout, record, required).refusal(file, parser, hasHeader);
+        }
+        unevenRows.add(record);
+        while (names.size() < record.width()) {
+            names.add("");
+        }
+    }
+
+    private @Nullable Object[] values(CsvRecord record) {
+        @Nullable Object[] values = new Object[Math.min(record.size(), names.size())];
+        // Quotes tell text from NULL, unless the file quotes everything.
+        boolean quotesAll = quotesWithoutNeed && first.isAllQuoted() && record.isAllQuoted();
         for (int i = 0; i < values.length; i++) {
-            String value = fields.values.get(i);
-            // Quotes tell text from NULL, unless the file quotes everything.
-            boolean isNull =
-                    value.equals(nullText) && (!fields.quoted.get(i) || first.isAllQuoted() && fields.isAllQuoted());
-            values[i] = isNull ? null : value;
+            values[i] = value(record.values.get(i), record.quoted.get(i) && !quotesAll);
         }
         return values;
     }
 
-    private ImportException wrongSize(Fields fields) {
-        String delimiter = delimiter() == '\t' ? "tab" : "'" + delimiter() + "'";
-        boolean isEarly = layout.sample().stream()
-                                .filter(row -> row.size() == first.size())
-                                .count()
-                        * 2
-                <= layout.sample().size();
-        return new ImportException(
-                fields.line,
-                "expected " + required + (required == 1 ? " field" : " fields")
-                        + (hasHeader ? " as in the header on line " + first.line : "") + ", but found " + fields.size()
-                        + ". "
-                        + (fields.size() > required
-                                ? "Put quotes around a value that contains " + delimiter
-                                : "Correct the row")
-                        + (isEarly
-                                ? ". If the table begins further down, use --skip LINES; if its delimiter is not "
-                                        + delimiter + ", use --delimiter"
-                                : ""));
+    private @Nullable Object value(String text, boolean isQuoted) {
+        if (text.equals(options.nullText) && !isQuoted) {
+            return null;
+        } else if (options.exact) {
+            return new Typed(isQuoted ? text : Objects.requireNonNullElse(Literals.parse(text), text), text);
+        }
+        boolean isMarked = isQuoted && quotesMarkText && Literals.resemblesOne(text) && !needsQuotes(text);
+        return isMarked ? new Quoted(text) : text;
+    }
+
+    @Override
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        emptyRows.report("a row without any value was skipped. --exact imports such rows.", notes);
+        unevenRows.report("the row doesn't have " + required + " fields, and was imported as --ragged allows.", notes);
+        repeatedHeaders.report("the header is repeated, and was imported as data.", notes);
+        if (last != null && last != first && !options.exact && mayBeFooter(last)) {
+            notes.add("line " + last.line + " looks like a row of totals or a footer, and was imported like the others."
+                    + " To leave it out, use --skip-last.");
+        }
+        return notes;
+    }
+
+    private boolean mayBeFooter(CsvRecord record) {
+        boolean isSetApart = record.followsBlankLine && 2 * record.filled() <= required;
+        boolean hasLabel = record.size() > 1
+                && record.values.stream().anyMatch(value -> TOTAL.matcher(value).matches());
+        return isSetApart || hasLabel;
     }
 }

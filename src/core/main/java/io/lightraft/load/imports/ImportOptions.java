@@ -1,9 +1,13 @@
 package io.lightraft.load.imports;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.text.AsciiCase;
 import java.nio.charset.Charset;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -12,40 +16,49 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The options of an import, as {@code docs/import.md} lists them. Null means that the option was not given.
- *
- * @param name the name of the file
- * @param textColumns in lower case; {@code *} stands for all
- */
-public record ImportOptions(
-        String name,
-        @Nullable String table,
-        @Nullable String format,
-        @Nullable Charset encoding,
-        @Nullable Character delimiter,
-        char quote,
-        @Nullable Integer skip,
-        Header header,
-        @Nullable NumberStyle decimal,
-        String nullText,
-        Set<String> textColumns,
-        @Nullable String key,
-        boolean ignoreUnknown) {
+/** The options of an import, as {@code docs/import.md} lists them. Null means that the option was not given. */
+public final class ImportOptions {
 
-    /** A Unicode noncharacter, which text files don't contain. */
-    private static final char NO_QUOTE = '\uFDD1';
+    /** The settings of a session that an import can follow. Each is an option with the name of its pragma. */
+    public static final List<Setting> SESSION_SETTINGS =
+            List.of(Setting.FOREIGN_KEYS, Setting.RECURSIVE_TRIGGERS, Setting.IGNORE_CHECK_CONSTRAINTS);
 
     private static final Pattern EXTENSIONS = Pattern.compile("(?i)(\\.[a-z]\\w{0,6})?(\\.gz)?$");
 
     /** Whether the first row names the columns. */
-    public enum Header {
+    enum Header {
         DETECT,
         YES,
         NO,
-        /** Like sqlite3: yes for a new table. For an existing one, only if the row names some of its columns. */
+        /** Like sqlite3: yes for a new table. For an existing one, only if line 1 names some of its columns. */
         MATCH
     }
+
+    /** The name of the file. */
+    private final String name;
+
+    /** In lower case; {@code *} stands for all. */
+    private final Set<String> textColumns;
+
+    private final Map<Setting, Boolean> settings = new EnumMap<>(Setting.class);
+
+    final @Nullable String table;
+    final @Nullable String format;
+    /** The character sets that the given name may mean, the likeliest first. Empty if none was given. */
+    final List<Charset> encodings;
+
+    final @Nullable Character delimiter;
+    final Quoting quoting;
+    final @Nullable Integer skip;
+    final int skipLast;
+    final Header header;
+    final @Nullable NumberStyle decimal;
+    final String nullText;
+    final @Nullable String key;
+    final boolean ragged;
+    final boolean exact;
+    final boolean ignoreUnknown;
+    final boolean dryRun;
 
     /**
      * Reads the options.
@@ -54,43 +67,49 @@ public record ImportOptions(
      * @throws ReplicaException.Rejected for an invalid value
      */
     public static ImportOptions of(Function<String, @Nullable String> given) {
-        String format = choice(given, "format", "csv", "tsv", "json", "ndjson", "sqlite");
-        String header = choice(given, "header", "true", "false", "match");
-        String decimal = choice(given, "decimal", "point", "comma", ".", ",");
-        String table = given.apply("table");
-        String skip = given.apply("skip");
-        String text = given.apply("text");
+        return new ImportOptions(given);
+    }
+
+    private ImportOptions(Function<String, @Nullable String> given) {
+        name = Objects.requireNonNullElse(given.apply("name"), "");
+        table = given.apply("table");
         if (table != null && (table.isBlank() || table.indexOf(0) >= 0)) {
             throw invalid("table", table, "a name");
-        } else if (skip != null && !skip.matches("[0-9]{1,9}")) {
-            throw invalid("skip", skip, "a number of lines");
         }
-        Character delimiter = character(given, "delimiter");
-        char quote = "none".equals(given.apply("quote"))
-                ? NO_QUOTE
-                : Objects.requireNonNullElse(character(given, "quote"), '"');
-        if (delimiter != null && delimiter == quote) {
+        format = choice(given, "format", "csv", "tsv", "json", "ndjson", "sqlite");
+        encodings = encodings(given.apply("encoding"));
+        Character named = character(given, "delimiter");
+        delimiter = named == null && "tsv".equals(format) ? Character.valueOf('\t') : named;
+        quoting = quoting(given);
+        if (delimiter != null && delimiter == quoting.quote()) {
             throw invalid("delimiter", delimiter.toString(), "a character other than the quote");
         }
-        return new ImportOptions(
-                Objects.requireNonNullElse(given.apply("name"), ""),
-                table,
-                format,
-                charset(given.apply("encoding")),
-                delimiter == null && "tsv".equals(format) ? Character.valueOf('\t') : delimiter,
-                quote,
-                skip == null ? null : Integer.valueOf(skip),
-                switch (String.valueOf(header)) {
-                    case "true" -> Header.YES;
-                    case "false" -> Header.NO;
-                    case "match" -> Header.MATCH;
-                    default -> Header.DETECT;
-                },
-                decimal == null ? null : decimal.matches("point|\\.") ? NumberStyle.POINT : NumberStyle.COMMA,
-                Objects.requireNonNullElse(given.apply("null"), ""),
-                text == null ? Set.of() : parts(text),
-                given.apply("key"),
-                given.apply("ignore-unknown") != null);
+        skip = lines(given, "skip");
+        skipLast = Objects.requireNonNullElse(lines(given, "skip-last"), 0);
+        header = switch (String.valueOf(choice(given, "header", "true", "false", "match"))) {
+            case "true" -> Header.YES;
+            case "false" -> Header.NO;
+            case "match" -> Header.MATCH;
+            default -> Header.DETECT;
+        };
+        decimal = switch (String.valueOf(choice(given, "decimal", "point", "comma", ".", ","))) {
+            case "point", "." -> NumberStyle.POINT;
+            case "comma", "," -> NumberStyle.COMMA;
+            default -> null;
+        };
+        nullText = Objects.requireNonNullElse(given.apply("null"), "");
+        String text = given.apply("text");
+        textColumns = text == null ? Set.of() : parts(text);
+        key = given.apply("key");
+        ragged = isOn(given, "ragged");
+        exact = isOn(given, "exact");
+        ignoreUnknown = isOn(given, "ignore-unknown");
+        dryRun = isOn(given, "dry-run");
+        for (Setting setting : SESSION_SETTINGS) {
+            if (given.apply(setting.pragma()) != null) {
+                settings.put(setting, isOn(given, setting.pragma()));
+            }
+        }
     }
 
     /** Returns the table that was asked for, or else one named after the file. */
@@ -106,6 +125,15 @@ public record ImportOptions(
         return derived;
     }
 
+    /** Returns the settings under which the rows are inserted. */
+    Settings settings(Settings ofCluster) {
+        Settings result = ofCluster;
+        for (Map.Entry<Setting, Boolean> setting : settings.entrySet()) {
+            result = result.with(setting.getKey(), setting.getValue());
+        }
+        return result;
+    }
+
     boolean keepsText(String column) {
         return textColumns.contains("*") || textColumns.containsAll(parts(column));
     }
@@ -113,7 +141,7 @@ public record ImportOptions(
     /** Splits a list of columns. A name with commas, such as "Price, EUR", is matched by its parts. */
     private static Set<String> parts(String names) {
         return Stream.of(names.split(",", -1))
-                .map(name -> AsciiCase.lower(name.strip()))
+                .map(part -> AsciiCase.lower(part.strip()))
                 .collect(Collectors.toSet());
     }
 
@@ -130,6 +158,19 @@ public record ImportOptions(
 
     boolean hasExtension(String regex) {
         return name.matches("(?is).*\\.(" + regex + ")(\\.gz)?");
+    }
+
+    private static boolean isOn(Function<String, @Nullable String> given, String option) {
+        String value = given.apply(option);
+        return value != null && !value.matches("(?i)false|0|off|no");
+    }
+
+    private static @Nullable Integer lines(Function<String, @Nullable String> given, String option) {
+        String value = given.apply(option);
+        if (value != null && !value.matches("[0-9]{1,9}")) {
+            throw invalid(option, value, "a number of lines");
+        }
+        return value == null ? null : Integer.valueOf(value);
     }
 
     private static @Nullable String choice(Function<String, @Nullable String> given, String option, String... values) {
@@ -152,12 +193,23 @@ public record ImportOptions(
         return value.charAt(0);
     }
 
-    private static @Nullable Charset charset(@Nullable String name) {
-        try {
-            return name == null ? null : Charset.forName(name);
-        } catch (IllegalArgumentException e) {
-            throw invalid("encoding", String.valueOf(name), "a name such as utf-8, windows-1252 or shift_jis");
+    private static Quoting quoting(Function<String, @Nullable String> given) {
+        return switch (String.valueOf(given.apply("quote"))) {
+            case "none" -> Quoting.NONE;
+            case "loose" -> Quoting.LOOSE;
+            default -> new Quoting(Objects.requireNonNullElse(character(given, "quote"), '"'), false);
+        };
+    }
+
+    private static List<Charset> encodings(@Nullable String name) {
+        if (name == null) {
+            return List.of();
         }
+        List<Charset> charsets = Encodings.named(name);
+        if (charsets.isEmpty()) {
+            throw invalid("encoding", name, "a name such as utf-8, windows-1252 or shift_jis");
+        }
+        return charsets;
     }
 
     private static ReplicaException invalid(String option, String value, String expected) {

@@ -20,8 +20,13 @@ final class ImportPlan {
     final List<ImportResult.Table> tables = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
 
+    /** Tells the user how the file was read. */
+    String readAs = "";
+
     /** For each step that reads rows, describes one of them by its rowid and line. */
     private final Map<Integer, Location> locations = new HashMap<>();
+
+    private boolean mayIgnoreRows;
 
     interface Location {
         String of(long row, long line);
@@ -75,10 +80,28 @@ final class ImportPlan {
                 rows.last));
     }
 
-    void checkForeignKeys(TargetTable table, Rows rows) {
-        for (String query : table.orphanQueries(rows.values, rows.first, rows.last)) {
-            locations.put(steps.size(), rows.location);
-            steps.add(new ImportStep(ImportStep.Kind.FOREIGN_KEY_CHECK, query));
+    /** Inserts into a table that exists. It is then the only one of the import. */
+    void fill(TargetTable table, Rows rows, boolean checksForeignKeys) {
+        insert(rows);
+        mayIgnoreRows = !table.isView();
+        if (table.replacesOnConflict()) {
+            notes.add("the table has ON CONFLICT REPLACE, so rows may have replaced others.");
+        }
+        if (checksForeignKeys) {
+            for (String query : table.orphanQueries(rows.values, rows.first, rows.last)) {
+                locations.put(steps.size(), rows.location);
+                steps.add(new ImportStep(ImportStep.Kind.FOREIGN_KEY_CHECK, query));
+            }
+        }
+    }
+
+    /** Corrects the report if an existing table has taken fewer rows than the file has. */
+    void count(long inserted) {
+        long ignored = mayIgnoreRows ? tables.get(0).rows() - inserted : 0;
+        if (ignored > 0) {
+            notes.add(ignored + " of the file's " + tables.get(0).rows()
+                    + " rows were not stored, because of the table's ON CONFLICT IGNORE or a trigger.");
+            tables.set(0, tables.get(0).withRows(inserted));
         }
     }
 

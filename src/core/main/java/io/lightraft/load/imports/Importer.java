@@ -10,12 +10,15 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
@@ -66,7 +69,8 @@ public final class Importer {
         Path packed = node.directory().resolve("import-" + UUID.randomUUID());
         try (SqlSession sql = new SqlSession(node.database(), reading)) {
             sql.rows("SELECT 1"); // this node now knows the cluster's rules and limits
-            if (!new Rules(node.machine().rules().inForce().getAsInt()).allowImports()) {
+            Rules rules = new Rules(node.machine().rules().inForce().getAsInt());
+            if (!rules.allowImports()) {
                 throw new ImportException("a node of the cluster runs an older release that does not support imports."
                         + " Upgrade all nodes, then retry");
             }
@@ -74,19 +78,16 @@ public final class Importer {
             long bytes;
             try (RowFile rows = new RowFile(
                     packed,
-                    limits.maxValueBytes(),
+                    RowLimit.ofBytes(limits.maxValueBytes()),
                     count -> report(String.format(Locale.ROOT, "read %,d rows", count)))) {
                 read(upload, sql, rows, limits);
                 bytes = rows.finish();
             }
             plan.notes.addAll(node.diskSpace().check(node.directory(), COPIES_ON_DISK * bytes, Files.size(packed)));
-            // Deferred, so that a row may refer to a later one.
-            Settings settings = limits.settings().with(Setting.DEFER_FOREIGN_KEYS, true);
-            try (InputStream outgoing = new Outgoing(packed)) {
-                Command.Import command = new Command.Import(settings, bytes, plan.steps, () -> outgoing);
-                plan.check(node.database().commands().importRows(command, reading.timeout()));
+            if (!options.dryRun) {
+                commit(packed, bytes, options.settings(limits.settings()), rules);
             }
-            return new ImportResult(plan.tables, plan.notes);
+            return new ImportResult(plan.tables, plan.notes, plan.readAs, options.dryRun);
         } catch (ImportException | SqlFailure e) {
             throw new ReplicaException.Rejected(
                     String.valueOf(e.getMessage()).replaceFirst("\\.$", "") + ". Nothing was imported.");
@@ -95,37 +96,53 @@ public final class Importer {
         }
     }
 
+    private void commit(Path packed, long bytes, Settings settings, Rules rules) throws IOException {
+        Settings deferred = settings.with(Setting.DEFER_FOREIGN_KEYS, true); // a row may refer to a later one
+        try (InputStream outgoing = new Outgoing(packed)) {
+            Command.Import command = new Command.Import(deferred, bytes, plan.steps, () -> outgoing);
+            List<StatementResult> results = node.database().commands().importRows(command, reading.timeout());
+            plan.check(results);
+            if (rules.countImportedRows() && results.get(0) instanceof StatementResult.Changed inserted) {
+                plan.count(inserted.rowsAffected());
+            }
+        }
+    }
+
     private void read(Path upload, SqlSession sql, RowFile rows, ClusterLimits limits) throws IOException {
         if (Files.size(upload) == 0) {
             throw new ImportException("the file is empty");
         }
-        boolean checksForeignKeys = limits.settings().has(Setting.FOREIGN_KEYS);
+        boolean checksForeignKeys = options.settings(limits.settings()).has(Setting.FOREIGN_KEYS);
         FileFormat format = FileFormat.of(upload);
-        if (format == FileFormat.SQLITE || "sqlite".equals(options.format())) {
+        if (format == FileFormat.SQLITE || "sqlite".equals(options.format)) {
             new SqliteImport(sql, options, plan, rows).run(upload, checksForeignKeys);
             return;
-        } else if (!format.isImportable() && (options.format() == null || format.isBinary())) {
-            throw new ImportException(format.advice());
+        } else if (!format.isImportable() && (options.format == null || format.isBinary())) {
+            throw new ImportException(
+                    format.advice() + (format.isBinary() ? "" : ". If it is CSV after all, use --format csv"));
         }
-        TextFile text = TextFile.open(upload, options.encoding(), plan.notes);
+        Charset charset = new EncodingDetector(upload, plan.notes).detect(options.encodings);
+        TextFile text = new TextFile(upload, charset).withoutLast(options.skipLast);
+        RowLimit limit = RowLimit.ofChars(limits.maxValueBytes());
         TargetTable existing = TargetTable.read(sql, options.tableName());
         RowSource source = isJson(text)
-                ? new JsonRows(text, options, limits.maxValueBytes())
-                : new CsvRows(text, options, existing, limits.maxValueBytes(), plan.notes);
+                ? new JsonRows(text, options, existing, limit)
+                : new CsvRows(text, options, existing, limit, plan.notes);
         new TableImport(source, options, existing, plan).run(rows, checksForeignKeys);
     }
 
     private boolean isJson(TextFile text) throws IOException {
-        String format = options.format();
+        String format = options.format;
         if (format != null) {
             return format.endsWith("json");
         }
-        String start = text.start(Objects.requireNonNullElse(options.skip(), 0), 2_000);
+        String start = text.start(Objects.requireNonNullElse(options.skip, 0), 2_000);
         if (start.startsWith("```")) {
-            throw new ImportException(1, "the file begins with a Markdown code fence. Remove it, and the closing one");
+            throw new ImportException(1, "the file begins with a Markdown code fence. Use --skip 1 --skip-last 1");
         }
-        return options.hasExtension("json|ndjson|jsonl")
-                || options.delimiter() == null && JSON_START.matcher(start).lookingAt();
+        boolean looksLikeJson =
+                options.delimiter == null && JSON_START.matcher(start).lookingAt();
+        return looksLikeJson || options.hasExtension("json|ndjson|jsonl");
     }
 
     private void report(String message) {

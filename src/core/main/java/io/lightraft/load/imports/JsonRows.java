@@ -3,6 +3,7 @@ package io.lightraft.load.imports;
 import static io.lightraft.load.imports.ImportException.shown;
 
 import io.lightraft.common.StrictUtf8;
+import io.lightraft.load.imports.ImportOptions.Header;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -17,59 +18,52 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The rows of a JSON file: the objects of an array, or a sequence of objects (NDJSON). Each key is a column. */
+/**
+ * The rows of a JSON file: the elements of an array, or a sequence of values (NDJSON). A row is an object, whose keys
+ * are the columns, or else an array.
+ */
 final class JsonRows implements RowSource {
 
     private final TextFile file;
     private final ImportOptions options;
-    private final int maxChars;
+    private final RowLimit limit;
     private final int skipped;
+    private final boolean isSequence;
     private final JsonMapper json;
     private final List<String> names = new ArrayList<>();
     private final Map<String, Integer> positions = new HashMap<>();
 
-    JsonRows(TextFile file, ImportOptions options, int maxChars) throws IOException {
+    /** The names for rows that are arrays without a header. */
+    private final List<String> columnsOfTable;
+
+    private boolean awaitsHeader;
+    private boolean foundKey;
+    private long rows;
+    private boolean hasNestedValues;
+
+    JsonRows(TextFile file, ImportOptions options, @Nullable TargetTable existing, RowLimit limit) throws IOException {
         this.file = file;
         this.options = options;
-        this.maxChars = maxChars;
-        skipped = Objects.requireNonNullElse(options.skip(), 0);
+        this.limit = limit;
+        skipped = Objects.requireNonNullElse(options.skip, 0);
+        isSequence = options.format == null ? options.hasExtension("ndjson|jsonl") : options.format.equals("ndjson");
+        columnsOfTable = existing == null ? List.of() : existing.insertableNames();
         json = new JsonMapper(JsonFactory.builder()
                 .enable(
                         JsonReadFeature.ALLOW_JAVA_COMMENTS,
                         JsonReadFeature.ALLOW_TRAILING_COMMA,
                         JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
                 .streamReadConstraints(StreamReadConstraints.builder()
-                        .maxStringLength(maxChars)
+                        .maxStringLength(limit.size())
                         .build())
                 .build());
-        if (options.key() == null && !"ndjson".equals(options.format()) && !options.hasExtension("ndjson|jsonl")) {
-            parse(JsonRows::refuseWrapper);
-        }
-    }
-
-    /** Refuses a file like {@code {"data": [{...}]}}, which could be one row or many. */
-    private static void refuseWrapper(JsonParser in) {
-        if (in.nextToken() != JsonToken.START_OBJECT) {
-            return;
-        }
-        String wrapper = null;
-        for (String key; (key = in.nextName()) != null; ) {
-            if (in.nextToken() != JsonToken.START_ARRAY) {
-                in.skipChildren();
-                continue;
-            }
-            while (in.nextToken() != JsonToken.END_ARRAY) {
-                wrapper = wrapper == null && in.isExpectedStartObjectToken() ? key : wrapper;
-                in.skipChildren();
-            }
-        }
-        if (wrapper != null && in.nextToken() == null) {
-            throw new ImportException("the file is one object, with an array of objects under " + shown(wrapper)
-                    + ". Use --key " + shown(wrapper) + " to import those, or --format ndjson to import it as one row");
+        if (options.key == null && !isSequence) {
+            parse(JsonWrapper::refuse);
         }
     }
 
@@ -79,94 +73,189 @@ final class JsonRows implements RowSource {
     }
 
     @Override
-    public @Nullable Character delimiter() {
-        return null;
+    public Syntax syntax() {
+        return Syntax.JSON;
+    }
+
+    @Override
+    public String description() {
+        return "JSON in " + file.charset() + (options.key == null ? "" : ", rows under " + shown(options.key));
+    }
+
+    @Override
+    public List<String> notes() {
+        return rows == 1 && hasNestedValues && !isSequence
+                ? List.of(
+                        "the file is one row, whose objects and arrays were stored as JSON text. To import the rows in"
+                                + " one of them, name it with --key.")
+                : List.of();
     }
 
     @Override
     public void read(Handler handler) throws IOException {
+        awaitsHeader = options.header == Header.YES;
+        rows = 0;
         parse(in -> {
-            String key = options.key();
+            String key = options.key;
             boolean continues = true;
             while (continues && in.nextToken() != null) {
-                continues = key == null ? rows(in, handler) : rowsUnder(key, in, handler);
+                foundKey = false;
+                continues = key == null ? topLevel(in, handler) : rowsUnder(key, in, handler);
+                if (key != null && !foundKey) {
+                    throw new ImportException(
+                            line(in),
+                            "expected an object with the key " + shown(key)
+                                    + ". Check --key; a key within another is written as outer.inner");
+                }
             }
         });
     }
 
-    private boolean rowsUnder(String key, JsonParser in, Handler handler) throws IOException {
-        boolean found = false;
-        for (String name; in.currentToken() != JsonToken.START_ARRAY && (name = in.nextName()) != null; ) {
-            in.nextToken();
-            found |= name.equals(key);
-            if (name.equals(key) && !rows(in, handler)) {
-                return false;
+    private boolean topLevel(JsonParser in, Handler handler) throws IOException {
+        boolean namesColumnsByPosition = options.header == Header.YES || options.header == Header.NO;
+        return isSequence && namesColumnsByPosition ? row(in, handler) : rows(in, handler);
+    }
+
+    /** Follows a path of keys from the current value. In an array, a number is a position; a key applies to all. */
+    private boolean rowsUnder(String path, JsonParser in, Handler handler) throws IOException {
+        boolean continues = true;
+        if (in.isExpectedStartObjectToken()) {
+            for (String name; continues && (name = in.nextName()) != null; ) {
+                in.nextToken();
+                continues = member(name, path, in, handler);
             }
-            in.skipChildren();
+        } else if (in.isExpectedStartArrayToken()) {
+            boolean isPosition = path.matches("(?s)\\d+(\\..*)?");
+            for (int i = 0; continues && in.nextToken() != JsonToken.END_ARRAY; i++) {
+                continues = isPosition ? member(String.valueOf(i), path, in, handler) : rowsUnder(path, in, handler);
+            }
         }
-        if (!found) {
-            throw new ImportException(line(in), "expected an object with the key " + shown(key) + ". Check --key");
+        return continues;
+    }
+
+    /** A name may itself contain dots. */
+    private boolean member(String name, String path, JsonParser in, Handler handler) throws IOException {
+        if (path.equals(name)) {
+            foundKey = true;
+            return rows(in, handler);
+        } else if (path.startsWith(name + ".")) {
+            return rowsUnder(path.substring(name.length() + 1), in, handler);
         }
+        in.skipChildren();
         return true;
     }
 
-    /** Reads the object or the array of objects at which the parser stands. Returns whether to continue. */
+    /** Reads the row or the array of rows at which the parser stands. Returns whether to continue. */
     private boolean rows(JsonParser in, Handler handler) throws IOException {
         if (!in.isExpectedStartArrayToken()) {
-            return handler.row(line(in), row(in));
+            return row(in, handler);
         }
         while (in.nextToken() != JsonToken.END_ARRAY) {
-            if (!handler.row(line(in), row(in))) {
+            if (!row(in, handler)) {
                 return false;
             }
         }
         return true;
     }
 
-    private @Nullable Object[] row(JsonParser in) {
-        if (!in.isExpectedStartObjectToken()) {
-            throw new ImportException(
-                    line(in),
-                    "expected an object such as {\"id\": 1} for each row, but found " + shown(in.getString()));
+    private boolean row(JsonParser in, Handler handler) throws IOException {
+        long line = line(in);
+        boolean isObject = in.isExpectedStartObjectToken();
+        @Nullable Object[] values = isObject ? byName(in) : byPosition(in);
+        if (!isObject && awaitsHeader) {
+            awaitsHeader = false;
+            for (int i = names.size(); i < values.length; i++) {
+                names.add(values[i] instanceof Typed name ? name.written() : "");
+            }
+            return true;
         }
+        for (int i = names.size(); i < values.length; i++) {
+            names.add(options.header == Header.NO && i < columnsOfTable.size() ? columnsOfTable.get(i) : "");
+        }
+        rows++;
+        return handler.row(line, values);
+    }
+
+    private @Nullable Object[] byName(JsonParser in) {
         @Nullable Object[] values = new Object[names.size()];
         long chars = 0;
         for (String key; (key = in.nextName()) != null; ) {
             int position = positions.computeIfAbsent(key, name -> names.size());
             if (position == names.size()) {
-                if (position == RowFile.MAX_COLUMNS) {
-                    throw new ImportException(line(in), "the file has more than " + position + " different keys");
-                }
+                checkColumns(position, in);
                 names.add(checked(key, in));
                 values = Arrays.copyOf(values, names.size());
             }
             if (values[position] != null) {
                 throw new ImportException(line(in), "the key " + shown(key) + " appears twice in one object");
             }
-            Object value = value(in, in.nextToken());
-            chars += value instanceof String text ? text.length() : 0;
-            checkLength(chars, in);
+            in.nextToken();
+            Object value = value(in);
+            chars = addLength(chars, value, in);
             values[position] = value;
         }
         return values;
     }
 
-    private Object value(JsonParser in, JsonToken token) {
-        return switch (token) {
+    private @Nullable Object[] byPosition(JsonParser in) {
+        if (!positions.isEmpty() || (options.header != Header.YES && options.header != Header.NO)) {
+            throw noObject(in);
+        } else if (!in.isExpectedStartArrayToken()) {
+            return new Object[] {value(in)};
+        }
+        List<Object> values = new ArrayList<>();
+        long chars = 0;
+        while (in.nextToken() != JsonToken.END_ARRAY) {
+            checkColumns(values.size(), in);
+            Object value = value(in);
+            chars = addLength(chars, value, in);
+            values.add(value);
+        }
+        return values.toArray();
+    }
+
+    private ImportException noObject(JsonParser in) {
+        String problem = "expected an object such as {\"id\": 1} for each row, but found " + shown(in.getString());
+        if (positions.isEmpty()) {
+            return new ImportException(
+                    line(in),
+                    problem + ". For rows without keys, use --header if the first names the columns, or else"
+                            + " --no-header; with --format ndjson if each line is a row");
+        }
+        int index = in.isExpectedStartArrayToken()
+                ? in.streamReadContext().getParent().getCurrentIndex()
+                : 0;
+        boolean mayHoldRows = index > 0 && options.key == null;
+        return new ImportException(
+                line(in), problem + (mayHoldRows ? ". If this array holds the rows, use --key " + index : ""));
+    }
+
+    private Object value(JsonParser in) {
+        return switch (in.currentToken()) {
             case VALUE_NULL -> EXPLICIT_NULL;
-            case VALUE_TRUE -> 1L;
-            case VALUE_FALSE -> 0L;
-            case VALUE_NUMBER_INT ->
-                in.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? in.getString() : (Object) in.getLongValue();
-            case VALUE_NUMBER_FLOAT ->
-                Objects.requireNonNullElse(NumberStyle.exactDouble(in.getString()), in.getString());
-            case START_OBJECT, START_ARRAY -> checked(nested(in), in);
-            default -> checked(in.getString(), in);
+            case VALUE_TRUE -> new Typed(1L, "true");
+            case VALUE_FALSE -> new Typed(0L, "false");
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(in);
+            case START_OBJECT, START_ARRAY -> Typed.text(checked(nested(in), in));
+            default -> Typed.text(checked(in.getString(), in));
         };
+    }
+
+    /** A number that SQLite would round becomes text. */
+    private static Typed number(JsonParser in) {
+        String written = in.getString();
+        if (in.currentToken() == JsonToken.VALUE_NUMBER_INT) {
+            boolean fits = in.getNumberType() != JsonParser.NumberType.BIG_INTEGER;
+            return fits ? new Typed(in.getLongValue(), written) : Typed.text(written);
+        } else if (written.equals("9e999") || written.equals("-9e999")) { // infinity, as SQLite writes it
+            return new Typed(Double.valueOf(written), written);
+        }
+        return new Typed(Objects.requireNonNullElse(NumberStyle.exactDouble(written), written), written);
     }
 
     /** Returns an object or array as JSON text, with its numbers as they were written. */
     private String nested(JsonParser in) {
+        hasNestedValues = true;
         StringWriter text = new StringWriter();
         try (JsonGenerator out = json.createGenerator(text)) {
             int depth = 0;
@@ -177,7 +266,8 @@ final class JsonRows implements RowSource {
                     out.copyCurrentEvent(in);
                 }
                 checkLength(text.getBuffer().length(), in);
-                depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+                depth += token.isStructStart() ? 1 : 0;
+                depth -= token.isStructEnd() ? 1 : 0;
                 if (depth == 0) {
                     break;
                 }
@@ -186,9 +276,22 @@ final class JsonRows implements RowSource {
         return text.toString();
     }
 
+    private void checkColumns(int position, JsonParser in) {
+        if (position == RowFile.MAX_COLUMNS) {
+            throw new ImportException(line(in), "the file has more than " + position + " different keys or columns");
+        }
+    }
+
+    private long addLength(long chars, Object value, JsonParser in) {
+        long sum = chars + (value instanceof Typed typed ? typed.written().length() : 0);
+        checkLength(sum, in);
+        return sum;
+    }
+
     private void checkLength(long chars, JsonParser in) {
-        if (chars > maxChars) {
-            throw new ImportException(line(in), "the row is longer than " + maxChars + " bytes (valueBytes)");
+        if (chars > limit.size()) {
+            throw new ImportException(
+                    line(in), limit.exceeded() + ". If it holds an array of rows, name that with --key");
         }
     }
 
@@ -211,10 +314,15 @@ final class JsonRows implements RowSource {
         try (JsonParser in = json.createParser(file.reader(skipped))) {
             try {
                 parsing.run(in);
+            } catch (StreamConstraintsException e) {
+                throw new ImportException(line(in), limit.exceeded() + ", or is nested too deeply");
             } catch (JacksonException e) {
                 String reason =
                         e.getOriginalMessage().replaceAll("(?s) \\((start marker|for \\w+ starting|\\d+, from).*", "");
-                throw new ImportException((long) in.currentLocation().getLineNr() + skipped, "invalid JSON: " + reason);
+                boolean wasDetected = options.format == null && !options.hasExtension("json|ndjson|jsonl");
+                throw new ImportException(
+                        (long) in.currentLocation().getLineNr() + skipped,
+                        "invalid JSON: " + reason + (wasDetected ? ". If the file is CSV, use --format csv" : ""));
             }
         }
     }

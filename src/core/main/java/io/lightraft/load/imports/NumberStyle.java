@@ -7,19 +7,20 @@ import tools.jackson.core.io.NumberInput;
 import tools.jackson.core.io.NumberOutput;
 
 /** How a file writes numbers. Only text that a number can stand for without loss is read as one. */
-public enum NumberStyle {
+enum NumberStyle {
     /** 1,234.5 */
     POINT('.', ','),
     /** 1.234,5 */
     COMMA(',', '.');
 
     /** A double keeps this many digits of any decimal number. */
-    static final int SAFE_DIGITS = 15;
+    private static final int SAFE_DIGITS = 15;
 
     /** Spaces and apostrophes group digits in both styles. */
     private static final String GROUPING = " \u00A0\u202F\u2009'\u2019";
 
     private static final char MINUS_SIGN = '\u2212';
+    private static final String SIGNS = "+-" + MINUS_SIGN;
     private static final int MAX_CHARS = 400;
 
     final char mark;
@@ -38,7 +39,10 @@ public enum NumberStyle {
         if (length == 0 || length > MAX_CHARS) {
             return null;
         }
-        int start = number.charAt(0) == '-' || number.charAt(0) == MINUS_SIGN ? 1 : 0;
+        if (number.equals("Inf") || number.equals("-Inf")) { // as SQLite writes it
+            return number.equals("Inf") ? Double.POSITIVE_INFINITY : Double.NEGATIVE_INFINITY;
+        }
+        int start = SIGNS.indexOf(number.charAt(0)) >= 0 ? 1 : 0;
         int digits = skipDigits(number, start);
         int whole = digits > start && digits - start <= 3 ? skipGroups(number, digits) : digits;
         boolean hasFraction = isAt(number, whole, mark) && skipDigits(number, whole + 1) > whole + 1;
@@ -48,8 +52,22 @@ public enum NumberStyle {
             return null;
         }
         String plain = whole > digits ? number.replace(number.substring(digits, digits + 1), "") : number;
-        plain = plain.replace(MINUS_SIGN, '-').replace(mark, '.');
+        plain = plain.substring(isAt(plain, 0, '+') ? 1 : 0)
+                .replace(MINUS_SIGN, '-')
+                .replace(mark, '.');
         return whole == length ? exactLong(plain) : (Number) exactDouble(plain);
+    }
+
+    NumberStyle opposite() {
+        return this == POINT ? COMMA : POINT;
+    }
+
+    /** Whether the text is an integer as SQLite would write it, and small enough for any numeric column. */
+    static boolean isShortInteger(String text) {
+        int start = isAt(text, 0, '-') ? 1 : 0;
+        int length = text.length();
+        boolean hasLeadingZero = isAt(text, start, '0') && length > 1;
+        return length > start && length <= SAFE_DIGITS && !hasLeadingZero && skipDigits(text, start) == length;
     }
 
     private int skipGroups(String number, int from) {
@@ -77,7 +95,7 @@ public enum NumberStyle {
         return at < text.length() && text.charAt(at) == expected;
     }
 
-    static int skipDigits(String text, int from) {
+    private static int skipDigits(String text, int from) {
         int at = from;
         while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
             at++;

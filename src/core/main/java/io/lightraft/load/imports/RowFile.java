@@ -46,7 +46,7 @@ final class RowFile implements Closeable {
     private record Child(int page, long lastRowid) {}
 
     private final Path path;
-    private final int maxRowBytes;
+    private final RowLimit limit;
     private final LongConsumer onProgress;
     private final List<Child> leaves = new ArrayList<>();
     private final ByteBuffer types = ByteBuffer.allocate((MAX_COLUMNS + 1) * 5);
@@ -57,9 +57,9 @@ final class RowFile implements Closeable {
     private int columns;
 
     /** @param onProgress is told the number of rows now and then */
-    RowFile(Path path, int maxRowBytes, LongConsumer onProgress) throws IOException {
+    RowFile(Path path, RowLimit limit, LongConsumer onProgress) throws IOException {
         this.path = path;
-        this.maxRowBytes = maxRowBytes;
+        this.limit = limit;
         this.onProgress = onProgress;
         pages = new PackedPages(path);
     }
@@ -92,11 +92,10 @@ final class RowFile implements Closeable {
         body.clear();
         encode(line);
         for (Object value : values) {
+            checkSize(line, leastBytes(value)); // before it is copied
             encode(value);
         }
-        if (body.position() > maxRowBytes) {
-            throw new ImportException(line, "the row is longer than " + maxRowBytes + " bytes (valueBytes)");
-        }
+        checkSize(line, 0);
         int size = recordSize();
         int local = localSize(size);
         int cellSize = varintSize(size) + varintSize(rows + 1) + local + (local < size ? Integer.BYTES : 0);
@@ -117,6 +116,19 @@ final class RowFile implements Closeable {
         if (rows % PROGRESS_ROWS == 0) {
             onProgress.accept(rows);
         }
+    }
+
+    private void checkSize(long line, long moreBytes) {
+        if (body.position() + moreBytes > limit.size()) {
+            throw new ImportException(line, limit.exceeded());
+        }
+    }
+
+    private static int leastBytes(@Nullable Object value) {
+        if (value instanceof String text) {
+            return text.length();
+        }
+        return value instanceof byte[] blob ? blob.length : 0;
     }
 
     private void encode(@Nullable Object value) {

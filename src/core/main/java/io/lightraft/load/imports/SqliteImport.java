@@ -25,8 +25,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
@@ -46,6 +48,8 @@ final class SqliteImport {
     private static final Pattern WITHOUT_OWN_ROWS =
             Pattern.compile("(?i)\\busing\\s+\\W?(fts5vocab|fts4aux|fts3tokenize|dbstat)");
 
+    private static final Pattern FTS5 = Pattern.compile("(?i)\\busing\\s+\\W?fts5\\b");
+
     private final SqlSession live;
     private final ImportOptions options;
     private final ImportPlan plan;
@@ -59,15 +63,21 @@ final class SqliteImport {
     }
 
     void run(Path path, boolean checksForeignKeys) throws IOException {
+        plan.readAs = "a SQLite database";
         try (SQLiteConnection source = SqliteConnections.openCopy(path)) {
             List<SchemaObject> chosen = choose(objectsOfUser(source));
-            TargetTable existing = options.table() == null ? null : TargetTable.read(live, options.tableName());
+            TargetTable existing = options.table == null ? null : TargetTable.read(live, options.tableName());
             if (existing != null) {
                 fill(source, chosen.get(0), existing, checksForeignKeys);
                 return;
             }
+            List<SchemaObject> liveObjects = new SchemaReader(live::rows).objects();
             for (SchemaObject definition : chosen) {
-                create(source, definition);
+                checkNameIsFree(definition, liveObjects);
+            }
+            create(source, chosen, checksForeignKeys);
+            if (options.table == null) {
+                noteHeaderFields(source);
             }
         } catch (SQLException e) {
             throw new ImportException("the SQLite file can't be read: " + SqlErrors.message(e));
@@ -86,7 +96,7 @@ final class SqliteImport {
 
     /** Returns everything, or the table that the user named, followed by its indexes and triggers. */
     private List<SchemaObject> choose(List<SchemaObject> all) {
-        String wanted = options.table();
+        String wanted = options.table;
         List<SchemaObject> chosen = all.stream()
                 .filter(one -> wanted == null || AsciiCase.lower(one.table()).equals(AsciiCase.lower(wanted)))
                 .toList();
@@ -104,20 +114,50 @@ final class SqliteImport {
         return chosen;
     }
 
-    private void create(SQLiteConnection source, SchemaObject definition) throws SQLException, IOException {
-        String name = definition.name();
-        if (!live.rows(
-                        "SELECT 1 FROM sqlite_schema WHERE name = ? COLLATE NOCASE AND (type = 'trigger') = ?",
-                        name,
-                        definition.type() == SchemaObject.Type.TRIGGER)
-                .isEmpty()) {
-            throw new ImportException("the database already has " + shown(name) + ". Use --table NAME to import one"
-                    + " table of the file, or to add its rows to the existing table");
+    /** These belong to the whole database, which keeps its own. */
+    private void noteHeaderFields(SQLiteConnection source) throws SQLException {
+        for (String pragma : List.of("user_version", "application_id")) {
+            long value = Queries.list(source, "PRAGMA " + pragma, row -> row.getLong(1))
+                    .get(0);
+            if (value != 0) {
+                plan.notes.add("the file's " + pragma + " was left out. To take it over, run: PRAGMA " + pragma + " = "
+                        + value);
+            }
         }
-        plan.run(definition.sql());
-        if (definition.type() != SchemaObject.Type.TABLE
-                || definition.isVirtualTable()
-                        && WITHOUT_OWN_ROWS.matcher(definition.sql()).find()) {
+    }
+
+    private void checkNameIsFree(SchemaObject wanted, List<SchemaObject> liveObjects) {
+        boolean isTaken = liveObjects.stream()
+                .filter(object -> isTrigger(object) == isTrigger(wanted)) // triggers have a namespace of their own
+                .anyMatch(object -> AsciiCase.lower(object.name()).equals(AsciiCase.lower(wanted.name())));
+        if (isTaken) {
+            throw new ImportException(
+                    "the database already has " + shown(wanted.name()) + ". Use --table NAME to import"
+                            + " one table of the file, or to add its rows to the existing table");
+        }
+    }
+
+    private static boolean isTrigger(SchemaObject object) {
+        return object.type() == SchemaObject.Type.TRIGGER;
+    }
+
+    /** A foreign key needs its parent table and that table's unique index before any row. The rest follows the rows. */
+    private void create(SQLiteConnection source, List<SchemaObject> objects, boolean checksForeignKeys)
+            throws SQLException, IOException {
+        Predicate<SchemaObject> isTable = object -> object.type() == SchemaObject.Type.TABLE;
+        Predicate<SchemaObject> precedesRows =
+                isTable.or(object -> checksForeignKeys && object.sql().startsWith("CREATE UNIQUE INDEX"));
+        objects.stream().filter(precedesRows).forEach(object -> plan.run(object.sql()));
+        for (SchemaObject table : objects.stream().filter(isTable).toList()) {
+            copyTable(source, table);
+        }
+        objects.stream().filter(precedesRows.negate()).forEach(object -> plan.run(object.sql()));
+    }
+
+    private void copyTable(SQLiteConnection source, SchemaObject definition) throws SQLException, IOException {
+        String name = definition.name();
+        if (definition.isVirtualTable()
+                && WITHOUT_OWN_ROWS.matcher(definition.sql()).find()) {
             return;
         } else if (definition.isVirtualTable()
                 && NOT_COPYABLE.matcher(definition.sql()).find()) {
@@ -132,9 +172,13 @@ final class SqliteImport {
         if (rowid != null) {
             names.add(rowid); // a full-text index may refer to it
         }
-        ImportPlan.Rows rows = copy(source, name, names, names);
+        if (definition.isVirtualTable() && FTS5.matcher(definition.sql()).find()) {
+            copyFullTextOptions(source, name);
+        }
+        FirstRows firstRows = new FirstRows(options);
+        ImportPlan.Rows rows = copy(source, name, names, names, firstRows);
         plan.insert(rows);
-        plan.tables.add(new ImportResult.Table(name, true, rows.last() - rows.first() + 1, columns));
+        report(rows, true, columns, firstRows);
         if (Rowids.hasAutoincrement(definition.sql())) {
             String literal = Token.literal(name);
             for (long last : Queries.list(
@@ -143,6 +187,21 @@ final class SqliteImport {
                 plan.run("INSERT INTO sqlite_sequence VALUES(" + literal + ", " + last + ")");
             }
         }
+    }
+
+    /** FTS5 keeps options such as its rank function in a shadow table, not in its definition. */
+    private void copyFullTextOptions(SQLiteConnection source, String table) throws SQLException {
+        String query =
+                "SELECT quote(k) || ', ' || quote(v) FROM " + quoted(table + "_config") + " WHERE k <> 'version'";
+        for (String option : Queries.list(source, query, row -> row.getString(1))) {
+            plan.run("INSERT INTO " + quoted(table) + "(" + quoted(table) + ", rank) VALUES(" + option + ")");
+        }
+    }
+
+    private void report(ImportPlan.Rows rows, boolean created, List<ImportResult.Column> columns, FirstRows firstRows) {
+        List<Integer> positions = IntStream.range(0, columns.size()).boxed().toList();
+        long count = rows.last() - rows.first() + 1;
+        plan.tables.add(new ImportResult.Table(rows.table(), created, count, columns, firstRows.select(positions)));
     }
 
     private static @Nullable String rowidName(SQLiteConnection source, SchemaObject table) throws SQLException {
@@ -162,27 +221,22 @@ final class SqliteImport {
         List<ImportResult.Column> to = new ArrayList<>();
         for (ImportResult.Column column : columns(source, table.name())) {
             TableColumn target = existing.find(column.name());
-            if (target == null && !options.ignoreUnknown()) {
+            if (target == null && !options.ignoreUnknown) {
                 throw new ImportException("table " + shown(table.name()) + " has no column " + shown(column.name())
                         + ". Use --ignore-unknown to leave it out");
             } else if (target != null && !target.generated()) {
                 from.add(column.name());
-                to.add(new ImportResult.Column(target.name(), ColumnTypes.typeOf(target)));
+                to.add(TargetTable.reported(target));
             }
         }
         if (from.isEmpty()) {
             throw new ImportException("the file has no columns to import");
         }
-        ImportPlan.Rows rows = copy(
-                source,
-                table.name(),
-                from,
-                to.stream().map(ImportResult.Column::name).toList());
-        plan.insert(rows);
-        if (checksForeignKeys) {
-            plan.checkForeignKeys(existing, rows);
-        }
-        plan.tables.add(new ImportResult.Table(existing.name(), false, rows.last(), to));
+        FirstRows firstRows = new FirstRows(options);
+        List<String> names = to.stream().map(ImportResult.Column::name).toList();
+        ImportPlan.Rows rows = copy(source, table.name(), from, names, firstRows);
+        plan.fill(existing, rows, checksForeignKeys);
+        report(rows, false, to, firstRows);
     }
 
     private static List<ImportResult.Column> columns(SQLiteConnection source, String table) throws SQLException {
@@ -192,7 +246,8 @@ final class SqliteImport {
                 .toList();
     }
 
-    private ImportPlan.Rows copy(SQLiteConnection source, String table, List<String> from, List<String> to)
+    private ImportPlan.Rows copy(
+            SQLiteConnection source, String table, List<String> from, List<String> to, FirstRows firstRows)
             throws SQLException, IOException {
         if (from.size() > RowFile.MAX_COLUMNS) {
             throw new ImportException("table " + shown(table) + " has too many columns to import. Use load instead");
@@ -212,6 +267,7 @@ final class SqliteImport {
                     values[i] = isAltered ? new RowFile.RawText(row.getBytes(i + 1)) : value;
                 }
                 file.add(number, values);
+                firstRows.add(values);
             }
         }
         file.widen(from.size());

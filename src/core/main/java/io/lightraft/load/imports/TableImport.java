@@ -3,17 +3,21 @@ package io.lightraft.load.imports;
 import static io.lightraft.load.imports.ImportException.shown;
 import static io.lightraft.sql.text.Token.quoted;
 
-import io.lightraft.load.imports.ColumnTypes.Decision;
+import io.lightraft.load.imports.ColumnProfile.Sample;
+import io.lightraft.load.imports.ColumnProfile.Trait;
+import io.lightraft.load.imports.RowSource.Syntax;
+import io.lightraft.sql.schema.Affinity;
 import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,36 +29,21 @@ final class TableImport {
 
     private static final int SAMPLE_ROWS = 1_000;
 
-    /** Tells a JSON null from a missing key, for a column with a default. JSON has no blobs. */
-    private static final byte[] NULL_MARKER = {};
+    /** Tells a JSON null from a missing key, for a column with a default. No text file has such invalid UTF-8. */
+    private static final RowFile.RawText NULL_MARKER = new RowFile.RawText(new byte[] {-1});
 
-    private static final Pattern TOTAL = Pattern.compile("(?i)\\s*(grand total|totals?|sum|summe|gesamt):?\\s*");
+    private static final String NULL_MARKER_SQL = "CAST(x'ff' AS TEXT)";
 
     private final RowSource source;
     private final ImportOptions options;
     private final String table;
     private final @Nullable TargetTable existing;
     private final ImportPlan plan;
-    private final boolean isTyped;
 
-    private final List<Field> fields = new ArrayList<>();
+    private final List<FileColumn> columns = new ArrayList<>();
     private final Set<String> usedNames = new HashSet<>();
+    private FirstRows firstRows;
     private long rows;
-    private long lastLine;
-    private @Nullable Object lastLabel;
-
-    /** A column of the file. */
-    private static final class Field {
-        final String name;
-        final @Nullable TableColumn target;
-        ColumnProfile profile = new ColumnProfile();
-        Decision decision = Decision.text(null);
-
-        Field(String name, @Nullable TableColumn target) {
-            this.name = name;
-            this.target = target;
-        }
-    }
 
     TableImport(RowSource source, ImportOptions options, @Nullable TargetTable existing, ImportPlan plan) {
         this.source = source;
@@ -62,7 +51,7 @@ final class TableImport {
         this.existing = existing;
         this.plan = plan;
         table = options.tableName();
-        isTyped = source.delimiter() == null;
+        firstRows = new FirstRows(options);
     }
 
     /** Writes the rows to the file, and adds the statements to the plan. */
@@ -73,121 +62,141 @@ final class TableImport {
             file.clear();
             read(file);
         } while (decide());
-        options.checkTextColumns(fields.stream().map(field -> field.name).toList());
+        options.checkTextColumns(columns.stream().map(column -> column.name).toList());
         Map<String, String> values = new LinkedHashMap<>();
-        List<ImportResult.Column> columns = new ArrayList<>();
-        for (int i = 0; i < fields.size(); i++) {
-            Field field = fields.get(i);
-            if (isImported(field, source.names().get(i))) {
-                TableColumn target = field.target;
-                String name = target == null ? field.name : target.name();
-                values.put(name, expression(RowFile.column(i), target));
-                columns.add(new ImportResult.Column(
-                        name, target == null ? field.decision.type() : ColumnTypes.typeOf(target)));
+        List<ImportResult.Column> filled = new ArrayList<>();
+        List<Integer> positions = new ArrayList<>();
+        for (int i = 0; i < columns.size(); i++) {
+            FileColumn column = columns.get(i);
+            if (isImported(column, source.names().get(i))) {
+                TableColumn target = column.target;
+                ImportResult.Column result = target == null
+                        ? new ImportResult.Column(column.name, column.decision.type())
+                        : TargetTable.reported(target);
+                values.put(result.name(), expression(RowFile.column(i), target));
+                filled.add(result);
+                positions.add(i);
             }
         }
-        plan.tables.add(new ImportResult.Table(table, existing == null, rows, columns));
-        if (values.isEmpty()) {
-            if (existing == null || rows > 0) {
-                throw new ImportException("the file has no columns to import");
-            }
-            return;
-        }
-        file.widen(fields.size());
-        addSteps(values, columns, checksForeignKeys);
-        if (lastLabel instanceof String label && TOTAL.matcher(label).matches()) {
-            plan.notes.add("line " + lastLine + " looks like a row of totals, and was imported like the others.");
+        plan.readAs = source.description();
+        plan.notes.addAll(source.notes());
+        addColumnNotes(positions.stream().map(columns::get).toList());
+        plan.tables.add(new ImportResult.Table(table, existing == null, rows, filled, firstRows.select(positions)));
+        if (!values.isEmpty()) {
+            file.widen(columns.size());
+            addSteps(values, filled, checksForeignKeys);
+        } else if (existing == null || rows > 0) {
+            throw new ImportException("the file has no columns to import");
         }
     }
 
-    private void addSteps(Map<String, String> values, List<ImportResult.Column> columns, boolean checksForeignKeys) {
+    private void addColumnNotes(List<FileColumn> imported) {
+        Map<String, List<String>> namesByNote = new LinkedHashMap<>();
+        for (FileColumn column : imported) {
+            for (String note : column.decision.notes()) {
+                namesByNote.computeIfAbsent(note, key -> new ArrayList<>()).add(shown(column.name));
+            }
+        }
+        namesByNote.forEach((note, names) -> plan.notes.add(
+                (names.size() == 1 ? "column " : "columns ") + String.join(", ", names) + ": " + note + "."));
+    }
+
+    private void addSteps(Map<String, String> values, List<ImportResult.Column> filled, boolean checksForeignKeys) {
+        boolean isJson = source.syntax() == Syntax.JSON;
         ImportPlan.Rows all = new ImportPlan.Rows(
                 table,
                 values,
                 1,
                 rows,
-                (row, line) -> "line " + line + (isTyped && row != line ? " (object " + row + ")" : ""));
+                (row, line) -> "line " + line + (isJson && row != line ? " (object " + row + ")" : ""));
         if (existing == null) {
-            plan.run(columns.stream()
+            plan.run(filled.stream()
                     .map(column -> (quoted(column.name()) + " " + column.type()).strip())
                     .collect(Collectors.joining(", ", "CREATE TABLE " + quoted(table) + "(", ")")));
         }
-        if (fields.stream().allMatch(TableImport::isNoLargeKey)) {
+        if (columns.stream().allMatch(TableImport::isNoLargeKey)) {
             plan.expectSmallRowids(table);
         }
-        plan.insert(all);
-        if (existing != null && checksForeignKeys) {
-            plan.checkForeignKeys(existing, all);
+        if (existing == null) {
+            plan.insert(all);
+        } else {
+            plan.fill(existing, all, checksForeignKeys);
         }
     }
 
-    private static boolean isNoLargeKey(Field field) {
-        TableColumn target = field.target;
-        ColumnProfile.Reading values = field.profile.in(NumberStyle.POINT);
-        return target == null
-                || target.keyPosition() == 0
-                || ColumnTypes.isText(target)
-                || target.defaultSql() == null
-                        && field.decision.conversion() == null
-                        && values.other == null
-                        && !values.hasReals
-                        && !values.hasLargeIntegers;
+    private static boolean isNoLargeKey(FileColumn column) {
+        TableColumn target = column.target;
+        if (target == null || target.keyPosition() == 0 || column.kind == TargetKind.TEXT) {
+            return true;
+        }
+        ColumnProfile.Reading values = column.profile.in(NumberStyle.POINT);
+        boolean areAllIntegers = values.numbers == column.profile.values && !values.hasReals;
+        return target.defaultSql() == null
+                && areAllIntegers
+                && !column.profile.has(Trait.AMBIGUOUS)
+                && !column.profile.has(Trait.LARGE_INTEGER);
     }
 
     /** Reads all rows into the file, or only a sample if that is null. */
     private void read(@Nullable RowFile file) throws IOException {
         rows = 0;
-        fields.forEach(field -> field.profile = new ColumnProfile());
-        addFields();
+        firstRows = new FirstRows(options);
+        columns.forEach(FileColumn::forgetValues);
+        addColumns();
         source.read((line, values) -> {
-            if (values.length > fields.size()) {
-                addFields();
+            if (values.length > columns.size()) {
+                addColumns();
             }
-            lastLine = line;
-            lastLabel = values.length > 1 ? values[0] : null;
             for (int i = 0; i < values.length; i++) {
                 Object value = values[i];
-                if (value != null) {
-                    values[i] = convert(fields.get(i), line, value);
+                if (value != null && value != RowSource.EXPLICIT_NULL) {
+                    values[i] = columns.get(i).convert(line, value);
                 }
             }
             if (file != null) {
-                file.add(line, values);
+                write(file, line, values);
             }
             return ++rows < SAMPLE_ROWS || file != null;
         });
+        addColumns();
     }
 
-    private @Nullable Object convert(Field field, long line, Object value) {
-        if (value == RowSource.EXPLICIT_NULL) {
-            return field.target != null && field.target.defaultSql() != null ? NULL_MARKER : null;
-        } else if (isTyped) {
-            field.profile.addTyped(line, value);
-            return value;
+    private void write(RowFile file, long line, @Nullable Object[] values) throws IOException {
+        if (firstRows.wantsMore()) {
+            firstRows.add(Arrays.stream(values)
+                    .map(value -> value == RowSource.EXPLICIT_NULL ? null : value)
+                    .toArray());
         }
-        String text = (String) value;
-        NumberStyle style = field.decision.conversion();
-        Number number = field.profile.addText(line, text, style);
-        return number != null ? number : style != null && text.isBlank() ? null : text;
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] == RowSource.EXPLICIT_NULL) {
+                TableColumn target = columns.get(i).target;
+                values[i] = target != null && target.defaultSql() != null ? NULL_MARKER : null;
+            }
+        }
+        file.add(line, values);
     }
 
-    private void addFields() {
+    private void addColumns() {
         List<String> names = source.names();
         if (names.size() > RowFile.MAX_COLUMNS) {
             throw new ImportException("the file has more than " + RowFile.MAX_COLUMNS + " columns");
         }
-        for (int i = fields.size(); i < names.size(); i++) {
+        for (int i = columns.size(); i < names.size(); i++) {
             String given = names.get(i).replace('\0', ' ');
             TableColumn target = existing == null || given.isEmpty() ? null : existing.find(given);
             if (target != null && !usedNames.add(target.name())) {
-                throw new ImportException("the file names the column " + shown(target.name()) + " twice. Remove one");
+                throw new ImportException("the file names the column " + shown(target.name())
+                        + " twice. Remove one, or use --table NAME for a new table");
             }
-            fields.add(new Field(
-                    existing == null ? unusedName(given.isEmpty() ? "column" + (i + 1) : given) : given, target));
+            String name = existing == null ? unusedName(given, i) : given;
+            boolean isLeftOut = existing != null && target == null;
+            TargetKind kind = isLeftOut || options.keepsText(name) ? TargetKind.AS_WRITTEN : TargetKind.of(target);
+            columns.add(new FileColumn(name, target, kind, source.syntax()));
         }
     }
 
-    private String unusedName(String wanted) {
+    private String unusedName(String given, int position) {
+        String wanted = given.isEmpty() ? "column" + (position + 1) : given;
         String name = wanted;
         for (int number = 2; !usedNames.add(AsciiCase.lower(name)); number++) {
             name = wanted + "_" + number;
@@ -201,55 +210,65 @@ final class TableImport {
 
     /** Decides the types from what was read last, and returns whether a conversion has changed. */
     private boolean decide() {
-        ColumnTypes types = new ColumnTypes(
-                options,
-                source.delimiter(),
-                fields.stream().map(field -> field.profile).toList());
+        boolean hasDecimalCommas = columns.stream().anyMatch(column -> column.profile.provesDecimalComma());
         boolean changed = false;
-        for (Field field : fields) {
-            Decision before = field.decision;
-            field.decision = types.decide(field.name, field.profile, field.target);
-            changed |= before.conversion() != field.decision.conversion();
+        for (FileColumn column : columns) {
+            Conversion before = column.decision.conversion();
+            column.decision = new ColumnTypes(column, options.decimal, source.syntax(), hasDecimalCommas).decide();
+            changed |= before != column.decision.conversion();
         }
         return changed;
     }
 
-    private boolean isImported(Field field, String given) {
-        if (given.isEmpty() && field.profile.values == 0 && options.header() != ImportOptions.Header.NO) {
+    private boolean isImported(FileColumn column, String given) {
+        TableColumn target = column.target;
+        if (given.isEmpty() && column.profile.values == 0 && options.header != ImportOptions.Header.NO) {
             return false; // a delimiter at the end of each line
-        } else if (existing != null && field.target == null) {
-            if (options.ignoreUnknown()) {
-                return false;
+        } else if (existing != null && target == null) {
+            if (!options.ignoreUnknown) {
+                throw unknownColumn(column, existing);
             }
-            throw new ImportException((given.isEmpty()
-                            ? "a column of the file has no name: " + field.profile.first
-                            : "table " + shown(table) + " has no column " + shown(given))
-                    + ". The table's columns are: " + String.join(", ", existing.insertableNames())
-                    + ". Use --ignore-unknown to leave it out, or --table NAME for a new table");
-        } else if (field.target != null && field.target.generated()) {
+            return false;
+        } else if (target != null && target.generated()) {
             plan.notes.add("column " + shown(given) + " was skipped, because it is a generated column.");
             return false;
-        } else if (field.target != null
-                && ColumnTypes.convertsToInteger(field.target)
-                && field.profile.oversized != null) {
-            throw new ImportException(
-                    "column " + shown(given) + " is " + ColumnTypes.typeOf(field.target) + ", and would round an"
-                            + " integer beyond 64 bits: " + field.profile.oversized + ". Import it into a TEXT column");
-        } else if (field.decision.ambiguity() != null) {
-            throw new ImportException(field.decision.ambiguity());
         }
-        if (field.decision.note() != null) {
-            plan.notes.add(field.decision.note());
+        Sample oversized = column.profile.first(Trait.OVERSIZED);
+        if (target != null && oversized != null && convertsToInteger(target)) {
+            throw new ImportException(
+                    "column " + shown(given) + " is " + target.type().toUpperCase(Locale.ROOT)
+                            + ", and would round an integer beyond 64 bits: " + oversized
+                            + ". Import it into a TEXT column, or use --table NAME for a new table");
+        } else if (column.decision.question() != null) {
+            throw new ImportException("column " + shown(column.name) + ": " + column.decision.question());
         }
         return true;
     }
 
+    private ImportException unknownColumn(FileColumn column, TargetTable target) {
+        String problem = column.name.isEmpty()
+                ? "a column of the file has no name: " + column.profile.first(Trait.ANY)
+                : "table " + shown(table) + " has no column " + shown(column.name);
+        boolean mayBeData = options.header == ImportOptions.Header.MATCH && source.syntax() != Syntax.JSON;
+        return new ImportException(problem + ". The table's columns are: " + String.join(", ", target.insertableNames())
+                + ". Use --ignore-unknown to leave it out, or --table NAME for a new table"
+                + (mayBeData ? ". If the first row is data, use --no-header" : ""));
+    }
+
+    /** Whether SQLite stores text like 12 as an integer in a column. It does for unknown types such as STRING, too. */
+    private static boolean convertsToInteger(TableColumn column) {
+        Affinity affinity = Affinity.of(column.type(), true);
+        return affinity == Affinity.INTEGER || affinity == Affinity.NUMERIC;
+    }
+
     /** A missing JSON key gets the column's default. So does an empty CSV field, where NULL is not allowed. */
     private String expression(String value, @Nullable TableColumn target) {
-        if (target == null || target.defaultSql() == null || !isTyped && !target.notNull()) {
+        if (target == null || target.defaultSql() == null) {
+            return value;
+        } else if (source.syntax() != Syntax.JSON && !target.notNull()) {
             return value;
         }
-        return "CASE WHEN " + value + " IS NULL THEN " + target.defaultSql() + " WHEN " + value + " <> x'' THEN "
-                + value + " END";
+        return "CASE WHEN " + value + " IS NULL THEN " + target.defaultSql() + " WHEN " + value + " <> "
+                + NULL_MARKER_SQL + " THEN " + value + " END";
     }
 }

@@ -7,23 +7,31 @@ import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.schema.ForeignKey;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A table or view of the live database that an import fills. */
-record TargetTable(String name, List<TableColumn> columns, List<ForeignKey> foreignKeys) {
+record TargetTable(SchemaObject definition, List<TableColumn> columns, List<ForeignKey> foreignKeys) {
 
     /** Returns null if there is no such table. */
     static @Nullable TargetTable read(SqlSession sql, String name) {
         SchemaReader schema = new SchemaReader(sql::rows);
         try {
+            SchemaObject definition = schema.find(name);
+            if (definition == null) {
+                return null;
+            }
             List<TableColumn> columns = schema.columns(name).stream()
                     .filter(column -> column.kind() != TableColumn.Kind.HIDDEN)
                     .toList();
@@ -31,7 +39,7 @@ record TargetTable(String name, List<TableColumn> columns, List<ForeignKey> fore
             for (ForeignKey key : schema.foreignKeys(name)) {
                 keys.add(key.parentColumns().isEmpty() ? toPrimaryKey(key, schema.columns(key.parent())) : key);
             }
-            return columns.isEmpty() ? null : new TargetTable(name, columns, keys);
+            return columns.isEmpty() ? null : new TargetTable(definition, columns, keys);
         } catch (SQLException e) {
             throw new SqlFailure(SqlErrors.code(e), SqlErrors.message(e));
         }
@@ -41,6 +49,25 @@ record TargetTable(String name, List<TableColumn> columns, List<ForeignKey> fore
         List<String> primaryKey =
                 TableColumn.primaryKey(ofParent).stream().map(TableColumn::name).toList();
         return new ForeignKey(key.columns(), key.parent(), primaryKey);
+    }
+
+    String name() {
+        return definition.name();
+    }
+
+    boolean isView() {
+        return definition.type() == SchemaObject.Type.VIEW;
+    }
+
+    boolean replacesOnConflict() {
+        List<Token> tokens = SqlLexer.tokens(definition.sql());
+        return IntStream.range(1, tokens.size())
+                .anyMatch(at ->
+                        tokens.get(at - 1).isWord("CONFLICT") && tokens.get(at).isWord("REPLACE"));
+    }
+
+    static ImportResult.Column reported(TableColumn column) {
+        return new ImportResult.Column(column.name(), column.type().toUpperCase(Locale.ROOT));
     }
 
     /** Finds the column that a file means: by its name, or else ignoring case, spaces and punctuation. */
@@ -94,7 +121,7 @@ record TargetTable(String name, List<TableColumn> columns, List<ForeignKey> fore
             }
             queries.add("SELECT r.rowid FROM " + ImportStep.ROWS + " r WHERE r.rowid BETWEEN " + first + " AND " + last
                     + " AND CASE WHEN " + String.join(" AND ", given) + " AND NOT " + exists(key.parent(), ofParent)
-                    + " THEN " + exists(name, ofChild) + " END ORDER BY r.rowid LIMIT 1");
+                    + " THEN " + exists(name(), ofChild) + " END ORDER BY r.rowid LIMIT 1");
         }
         return queries;
     }

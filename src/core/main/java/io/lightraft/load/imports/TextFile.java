@@ -1,145 +1,84 @@
 package io.lightraft.load.imports;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
-import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/** A file whose encoding is known, and in which every character is valid. */
-record TextFile(Path path, Charset charset) {
+/** The lines of a file whose encoding is known. */
+final class TextFile {
 
-    private static final Charset WESTERN = Charset.forName("windows-1252");
-    private static final int BUFFER = 64 << 10;
-    private static final int SAMPLE_CHARS = 1 << 20;
     private static final char BYTE_ORDER_MARK = '\uFEFF';
+    private static final long ALL_LINES = Long.MAX_VALUE;
 
-    private static final String HIGH = "[^\\x00-\\x7F\u00A0]";
+    private final Path path;
+    private final Charset charset;
+    private final long lines;
 
-    /** What text in another encoding looks like when it is read as windows-1252. */
-    private static final Pattern NOT_WESTERN = Pattern.compile(String.join(
-            "|",
-            "(" + HIGH + ")(?!\\1)" + HIGH + "{3}", // a word in another script
-            "\\p{L}[¡-©±²³¶¹¼-¿†‡„]\\p{Ll}", // a symbol within a word
-            "[ƒˆ˜‚¤¦¨¬¯¸Ÿ]\\p{L}|\\p{L}[ƒˆ˜‚¤¦¨¬¯¸Ÿ]", // characters that hardly anybody writes
-            "\\p{Ll}[ŽŠŒ]"));
-
-    /**
-     * Finds the encoding: from a byte order mark, UTF-16 by its zero bytes, UTF-8, or else Western European Windows.
-     *
-     * @param given the encoding that the user named, if any
-     */
-    static TextFile open(Path path, @Nullable Charset given, List<String> notes) throws IOException {
-        Charset known = given != null ? given : unicodeByStart(path);
-        TextFile file = new TextFile(path, known != null ? known : UTF_8);
-        Invalid invalid = file.firstInvalid();
-        if (invalid == null) {
-            return file;
-        } else if (known != null || invalid.followsValidText) {
-            throw new ImportException(
-                    invalid.line,
-                    "invalid " + file.charset + " text. Correct it, or name the" + " file's encoding with --encoding");
-        }
-        TextFile western = new TextFile(path, WESTERN);
-        if (western.firstInvalid() != null || western.looksForeign(invalid.line)) {
-            throw new ImportException(
-                    invalid.line,
-                    "the text is not UTF-8, and its encoding is ambiguous. Name it"
-                            + " with --encoding, such as windows-1252, windows-1250, windows-1251, macroman, shift_jis or gbk");
-        }
-        notes.add("the file is not UTF-8 (line " + invalid.line + "), and was read as windows-1252. If its letters"
-                + " look wrong, use --encoding.");
-        return western;
+    TextFile(Path path, Charset charset) {
+        this(path, charset, ALL_LINES);
     }
 
-    private static @Nullable Charset unicodeByStart(Path path) throws IOException {
-        String start;
-        try (InputStream in = Files.newInputStream(path)) {
-            start = HexFormat.of().formatHex(in.readNBytes(4));
-        }
-        if (start.equals("fffe0000") || start.equals("0000feff")) {
-            return Charset.forName("UTF-32");
-        } else if (start.matches("fffe.*|..00..00")) {
-            return UTF_16LE;
-        } else if (start.matches("feff.*|00..00..")) {
-            return UTF_16BE;
-        }
-        return start.startsWith("efbbbf") ? UTF_8 : null;
+    private TextFile(Path path, Charset charset, long lines) {
+        this.path = path;
+        this.charset = charset;
+        this.lines = lines;
     }
 
-    /** @param followsValidText whether valid characters beyond ASCII came before it */
-    private record Invalid(long line, boolean followsValidText) {}
-
-    private @Nullable Invalid firstInvalid() throws IOException {
-        CharsetDecoder decoder = charset.newDecoder();
-        ByteBuffer bytes = ByteBuffer.allocate(BUFFER);
-        CharBuffer chars = CharBuffer.allocate(2 * BUFFER);
-        long validChars = 0;
-        try (FileChannel in = FileChannel.open(path)) {
-            for (boolean ended = false; !ended; bytes.compact()) {
-                ended = in.read(bytes) < 0;
-                CoderResult result = decoder.decode(bytes.flip(), chars.clear(), ended);
-                validChars += chars.position();
-                if (result.isError()) {
-                    return invalidAfter(validChars);
-                }
-            }
-        }
-        return null;
+    Charset charset() {
+        return charset;
     }
 
-    private Invalid invalidAfter(long validChars) throws IOException {
+    /** Leaves out lines at the end. Blank ones after the last text don't count. */
+    TextFile withoutLast(int count) throws IOException {
+        return count == 0 ? this : new TextFile(path, charset, lastLineWithText() - count);
+    }
+
+    /** Reads the whole file, including lines that were left out. */
+    long lastLineWithText() throws IOException {
         long line = 1;
-        int beyondAscii = 0;
-        try (Reader in = new BufferedReader(new InputStreamReader(Files.newInputStream(path), charset))) {
+        long last = 0;
+        try (Reader in = open()) {
             int previous = 0;
-            for (long i = 0; i < validChars; i++) {
-                int c = in.read();
-                line += c == '\r' || c == '\n' && previous != '\r' ? 1 : 0;
-                beyondAscii |= c >> 7;
+            for (int c = in.read(); c >= 0; c = in.read()) {
+                line += endsLine(previous, c) ? 1 : 0;
+                last = c > ' ' ? line : last;
                 previous = c;
             }
         }
-        return new Invalid(line, beyondAscii != 0);
+        return last;
     }
 
-    private boolean looksForeign(long fromLine) throws IOException {
-        return NOT_WESTERN.matcher(start(fromLine - 1, SAMPLE_CHARS)).find();
+    /** Whether a character is a line break, other than the second half of a CRLF. */
+    static boolean endsLine(int previous, int c) {
+        return c == '\r' || (c == '\n' && previous != '\r');
     }
 
     /** Opens the text after its byte order mark and some lines. */
-    BufferedReader reader(long skippedLines) throws IOException {
-        BufferedReader in = new BufferedReader(new InputStreamReader(Files.newInputStream(path), charset));
+    Reader reader(long skippedLines) throws IOException {
+        BufferedReader in = open();
         try {
             skipIf(in, BYTE_ORDER_MARK);
-            long lines = 0;
-            for (int c; lines < skippedLines && (c = in.read()) >= 0; ) {
+            long skipped = 0;
+            for (int c; skipped < skippedLines && (c = in.read()) >= 0; ) {
                 if (c == '\r') {
                     skipIf(in, '\n');
                 }
-                lines += c == '\r' || c == '\n' ? 1 : 0;
+                skipped += c == '\r' || c == '\n' ? 1 : 0;
             }
-            return in;
+            return lines == ALL_LINES ? in : new FirstLines(in, lines - skippedLines);
         } catch (IOException e) {
             in.close();
             throw e;
         }
+    }
+
+    private BufferedReader open() throws IOException {
+        return new BufferedReader(new InputStreamReader(Files.newInputStream(path), charset));
     }
 
     private static void skipIf(BufferedReader in, char expected) throws IOException {
@@ -159,5 +98,34 @@ record TextFile(Path path, Charset charset) {
             }
         }
         return text.flip().toString();
+    }
+
+    private static final class FirstLines extends Reader {
+        private final Reader in;
+        private long remaining;
+        private char previous;
+
+        FirstLines(Reader in, long lines) {
+            this.in = in;
+            remaining = lines;
+        }
+
+        @Override
+        public int read(char[] buffer, int offset, int length) throws IOException {
+            int count = remaining > 0 ? in.read(buffer, offset, length) : -1;
+            for (int i = 0; i < count; i++) {
+                char c = buffer[offset + i];
+                if (endsLine(previous, c) && --remaining == 0) {
+                    return i + 1;
+                }
+                previous = c;
+            }
+            return count;
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
     }
 }

@@ -8,6 +8,9 @@
  *     in one transaction. So the rules of detection can change without a new version of the log's rules.
  * <li><b>Nothing is guessed silently.</b> What is ambiguous is refused, naming the option that settles it. What is
  *     likely but not certain gets a note.
+ * <li><b>Each column is decided by itself.</b> A {@code RowSource} delivers the values as they are written. A {@code
+ *     ColumnProfile} gathers what those of one column prove, and {@code ColumnTypes} decides from that and from the
+ *     declared type.
  * </ul>
  */
 @NullMarked

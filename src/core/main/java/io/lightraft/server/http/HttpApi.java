@@ -39,7 +39,9 @@ public final class HttpApi {
                 get("/db/backup*", UserRole.READ, new BackupEndpoint(backups, "binary")),
                 get("/dump", UserRole.READ, new BackupEndpoint(backups, "sql")), // for Turso's shell
                 post("/db/load*", UserRole.WRITE, new LoadEndpoint(loads, clients)),
-                post("/db/import*", UserRole.WRITE, new ImportEndpoint(loads, clients)),
+                post("/db/import*", UserRole.WRITE, new ImportEndpoint(loads, clients, false)),
+                // An older node answers 404 here, whereas it would ignore dry-run and import the file.
+                post("/db/preview-import", UserRole.WRITE, new ImportEndpoint(loads, clients, true)),
                 get("/status*", UserRole.METRICS, nodes::status),
                 get("/nodes*", UserRole.METRICS, nodes::nodes),
                 get("/leader*", UserRole.METRICS, nodes::leader),

@@ -19,11 +19,22 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code POST /db/import}: imports the body into a table. With {@code progress}, a long import is answered with lines
  * of JSON, the last of which is the result or the error.
  */
-record ImportEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endpoint {
+final class ImportEndpoint implements ApiHandler.Endpoint {
 
     private record Progress(String progress) {}
 
     private record Failure(String error, String code) {}
+
+    private final Loads loads;
+    private final ClientWatch clients;
+    private final boolean onlyPreviews;
+
+    /** @param onlyPreviews whether every request is a dry run */
+    ImportEndpoint(Loads loads, ClientWatch clients, boolean onlyPreviews) {
+        this.loads = loads;
+        this.clients = clients;
+        this.onlyPreviews = onlyPreviews;
+    }
 
     @Override
     public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
@@ -49,7 +60,7 @@ record ImportEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.En
         try (ReceivedDatabase upload = loads.receive(request.getInputStream(), request.getContentLengthLong())) {
             Importer importer = new Importer(
                     loads,
-                    ImportOptions.of(query::get),
+                    ImportOptions.of(name -> onlyPreviews && name.equals("dry-run") ? "true" : query.get(name)),
                     new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout(), query.hasTimeout()),
                     query.has("progress") ? message -> report(response, message) : message -> {});
             Runnable answered = clients.watch(request, importer::cancel);

@@ -43,7 +43,7 @@ class RowFileTests {
         List<Integer> written = lengths.boxed().toList();
         Path packed = directory.resolve("packed");
         long bytes;
-        try (RowFile rows = new RowFile(packed, Integer.MAX_VALUE, count -> {})) {
+        try (RowFile rows = new RowFile(packed, new RowLimit(Integer.MAX_VALUE, "none"), count -> {})) {
             for (int length : written) {
                 rows.add(length, new Object[] {"x".repeat(length), -(1L << 40)});
             }

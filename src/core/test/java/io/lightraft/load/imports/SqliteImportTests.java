@@ -45,6 +45,30 @@ class SqliteImportTests extends ImportTestBase {
     }
 
     @Test
+    void keepsFullTextOptionsAndNamesWhatItLeavesOut() throws Exception {
+        ImportResult result = imported(database("""
+                CREATE VIRTUAL TABLE t USING fts5(title, body); PRAGMA user_version = 4;
+                INSERT INTO t(t, rank) VALUES('rank', 'bm25(9.0, 1.0)'), ('automerge', 8)"""));
+
+        assertThat(rows("SELECT * FROM t_config WHERE k <> 'version'"))
+                .isEqualTo("'automerge',8 / 'rank','bm25(9.0, 1.0)'");
+        assertThat(result.notes()).singleElement().asString().contains("PRAGMA user_version = 4");
+    }
+
+    @Test
+    void checksForeignKeysToTablesThatComeLater() throws Exception {
+        String schema =
+                "CREATE TABLE t(code REFERENCES p(code)); CREATE TABLE p(code); CREATE UNIQUE INDEX u ON p(code);"
+                        + " INSERT INTO t VALUES('x');";
+        byte[] orphaned = database(schema);
+        assertThatThrownBy(() -> imported(orphaned, "foreign_keys=on")).hasMessageContaining("FOREIGN KEY");
+
+        imported(database(schema + " INSERT INTO p VALUES('x')"), "foreign_keys=on");
+
+        assertThat(rows()).isEqualTo("'x'");
+    }
+
+    @Test
     void fillsAnExistingTableOnlyWhenItIsNamed() throws Exception {
         sql.run("CREATE TABLE t(b UNIQUE, a)");
         byte[] file = database(

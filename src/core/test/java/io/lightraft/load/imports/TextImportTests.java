@@ -163,8 +163,11 @@ class TextImportTests extends ImportTestBase {
     }
 
     @Test
-    void otherColumnsSettleTheDecimalMark() throws IOException {
-        ImportResult result = imported("a;b;c;d\n1,234;1.000,5;45.000;7 000\n");
+    void oneOptionSettlesTheDecimalMarkOfAllColumns() throws IOException {
+        String file = "a;b;c;d\n1,234;1.000,5;45.000;7 000\n";
+        assertRefused(file, "column \"a\"", "--decimal");
+
+        ImportResult result = imported(file, "decimal=comma");
 
         assertThat(result.notes()).anyMatch(note -> note.contains("--text \"d\""));
         assertThat(rows()).isEqualTo("1.234,1000.5,45000,7000");

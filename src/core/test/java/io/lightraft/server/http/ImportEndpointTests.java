@@ -3,6 +3,7 @@ package io.lightraft.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -15,9 +16,19 @@ class ImportEndpointTests extends HttpApiTestBase {
 
         assertThat(created.body().strip())
                 .isEqualTo("{\"tables\":[{\"name\":\"My_people\",\"created\":true,\"rows\":1,"
-                        + "\"columns\":[{\"name\":\"id\",\"type\":\"INTEGER\"}]}],\"notes\":[]}");
+                        + "\"columns\":[{\"name\":\"id\",\"type\":\"INTEGER\"}],\"firstRows\":[]}],\"notes\":[],"
+                        + "\"readAs\":\"CSV in UTF-8, delimiter ',', header on line 1\",\"dryRun\":false}");
         assertThat(refused.status()).isEqualTo(400);
         assertThat(refused.body()).startsWith("{\"error\":\"line 3:");
+    }
+
+    @Test
+    void aPreviewCreatesNoTable() throws IOException {
+        for (String path : List.of("/db/import?dry-run&table=p", "/db/preview-import?table=p&dry-run=false")) {
+            assertThat(http.post(path, "id\n7\n").body()).contains("\"firstRows\":[[\"7\"]]", "\"dryRun\":true");
+        }
+
+        assertThat(http.post("/db/import?table=p", "id\n7\n").body()).contains("\"created\":true");
     }
 
     @Test

@@ -1,0 +1,54 @@
+package io.lightraft.load.imports;
+
+import java.util.regex.Pattern;
+
+/** What a field looks like. This tells a header from data, and never decides how a value is stored. */
+enum CellKind {
+    BLANK,
+    /** A year or a small number, which may also name a column. */
+    LABEL,
+    AMOUNT,
+    DATE,
+    /** An email address, a URL, a UUID or an account number. */
+    IDENTIFIER,
+    TEXT;
+
+    private static final int MAX_CHARS = 100;
+
+    private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,4}");
+
+    private static final Pattern DATE_OR_TIME = Pattern.compile(
+            "(\\d{1,4}([-./])\\d\\d?\\2\\d{1,4}|\\d{4}[年년].*\\d[日일]"
+                    + "|\\d\\d?\\.?[ -/]?\\p{L}{3,9}\\.?[ -/]?(\\d\\d){1,2}|\\p{L}{3,9}\\.? \\d\\d?,? \\d{4}|\\d\\d?:\\d\\d)([ T:,].*)?");
+
+    private static final Pattern NUMBER = Pattern.compile("[-+\u2212(]?\\h?\\p{Sc}?\\h?[-+]?[.,]?\\d[\\d.,'\u2019\\h]*+"
+            + "([eE][-+]?\\d+)?[\\p{Sc}%円元]?[-)]?|([A-Z]{3} ?)?[-+]?\\d[\\d.,]*[.,]\\d\\d( ?[A-Z]{1,3})?");
+
+    private static final Pattern ADDRESS = Pattern.compile("[^\\s@]+@[^\\s@]+\\.\\w+|https?://\\S+"
+            + "|\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}|[A-Z]{2}\\d\\d[A-Z]{0,4}[\\d ]{10,}");
+
+    static CellKind of(String field) {
+        String text = field.strip();
+        if (text.isEmpty()) {
+            return BLANK;
+        } else if (text.length() > MAX_CHARS) {
+            return TEXT;
+        } else if (SMALL_NUMBER.matcher(text).matches()) {
+            return LABEL;
+        } else if (DATE_OR_TIME.matcher(text).matches()) {
+            return DATE;
+        } else if (NUMBER.matcher(text).matches()) {
+            return AMOUNT;
+        }
+        return ADDRESS.matcher(text).matches() ? IDENTIFIER : TEXT;
+    }
+
+    boolean isValue() {
+        return this != BLANK && this != TEXT;
+    }
+
+    /** Returns the kind of a column with such values. */
+    CellKind ofColumn() {
+        return this == LABEL ? AMOUNT : this;
+    }
+}

@@ -1,0 +1,184 @@
+package io.lightraft.load.imports;
+
+import static io.lightraft.load.imports.ImportException.shown;
+
+import io.lightraft.load.imports.ImportOptions.Header;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether the first record of a table names its columns. A wrong yes would lose a row. */
+final class CsvHeader {
+
+    private static final int MAX_RECORDS_ABOVE = 100;
+
+    private CsvHeader() {}
+
+    /** @param table the first records that are not blank */
+    static boolean isPresent(
+            List<CsvRecord> table, ImportOptions options, @Nullable TargetTable existing, List<String> notes) {
+        if (options.header == Header.YES || options.header == Header.NO) {
+            return options.header == Header.YES;
+        }
+        CsvRecord first = table.get(0);
+        if (existing == null) {
+            if (options.header == Header.DETECT && !options.exact) {
+                checkForNewTable(table);
+            }
+            if (!options.exact && (resemblesData(table) || !isProven(table)) && table.size() > 1) {
+                notes.add("line " + first.line + " was taken as the header. If it is data, use --no-header.");
+            }
+            return true;
+        }
+        boolean namesAColumn = mayBeHeader(first, existing);
+        if (options.header == Header.MATCH) {
+            return matches(first, namesAColumn, options.skip != null && options.skip > 0, notes);
+        } else if (!namesAColumn) {
+            throw noMatch(table, existing);
+        }
+        return true;
+    }
+
+    /** sqlite3 inserts every row into an existing table, so its users skip the header themselves. */
+    private static boolean matches(CsvRecord first, boolean namesAColumn, boolean hasSkipped, List<String> notes) {
+        if (namesAColumn) {
+            String decision = hasSkipped
+                    ? "but follows --skip and was imported as data. If it is the header, use --header."
+                    : "and was taken as the header. If it is data, use --no-header.";
+            notes.add("line " + first.line + " names a column of the table, " + decision);
+        }
+        return namesAColumn && !hasSkipped;
+    }
+
+    private static void checkForNewTable(List<CsvRecord> table) {
+        CsvRecord first = table.get(0);
+        CsvRecord lower = furtherDown(table);
+        if (lower != null) {
+            throw new ImportException(
+                    first.line,
+                    "the header is ambiguous: the table may begin on line " + lower.line + ", with " + lower.shown()
+                            + ". Use --skip " + (lower.line - 1)
+                            + " to begin there. To begin here, use --header if this"
+                            + " row names the columns, or else --no-header");
+        } else if (resemblesData(table)) {
+            throw new ImportException(
+                    first.line,
+                    "the row may be data rather than a header, as it has values like the rows below. Use --no-header if"
+                            + " it is data, or --header if it names the columns");
+        }
+    }
+
+    private static ImportException noMatch(List<CsvRecord> table, TargetTable existing) {
+        CsvRecord first = table.get(0);
+        String problem = "the header row matches no column of table " + shown(existing.name()) + " ("
+                + String.join(", ", existing.insertableNames()) + "). ";
+        for (CsvRecord record : table) {
+            if (record.values.stream()
+                                    .filter(name -> existing.find(name.strip()) != null)
+                                    .count()
+                            * 2
+                    > record.filled()) {
+                return new ImportException(
+                        first.line, problem + "Line " + record.line + " does: use --skip " + (record.line - 1));
+            }
+        }
+        CsvRecord lower = furtherDown(table);
+        return new ImportException(
+                first.line,
+                problem
+                        + "If it is data, use --no-header. To fill the columns in order whatever their names, use --skip "
+                        + (lower == null ? first : lower).line + " --no-header");
+    }
+
+    /** Whether a record names a column of the existing table, or has only names for a new one. */
+    static boolean mayBeHeader(CsvRecord record, @Nullable TargetTable existing) {
+        if (existing != null) {
+            return record.values.stream().anyMatch(name -> existing.find(name.strip()) != null);
+        }
+        return IntStream.range(0, record.size())
+                .allMatch(i -> !record.kind(i).isValue()
+                        || (i > 0 && record.values.get(i).matches("(19|20)\\d\\d")));
+    }
+
+    /** Returns a later record that makes a better header than the first, or null. */
+    static @Nullable CsvRecord furtherDown(List<CsvRecord> table) {
+        CsvRecord first = table.get(0);
+        CsvRecord best = null;
+        long names = first.filled() + (first.kind(0) == CellKind.BLANK ? 1 : 0); // an index column needs no name
+        for (int i = 1; i < Math.min(table.size(), MAX_RECORDS_ABOVE); i++) {
+            CsvRecord record = table.get(i);
+            List<CsvRecord> fromHere = table.subList(i, table.size());
+            if (record.filled() < names || !mayBeHeader(record, null) || !leadsRows(fromHere)) {
+                continue;
+            }
+            boolean isSetApart = best == null
+                    && record.followsBlankLine
+                    && isProven(fromHere)
+                    && !record.values.equals(first.values);
+            if (record.filled() > names || isSetApart) {
+                best = record;
+                names = record.filled();
+            }
+        }
+        return best;
+    }
+
+    /** Whether at least half of the later records have the fields of the first. */
+    static boolean leadsRows(List<CsvRecord> table) {
+        long fitting =
+                table.stream().skip(1).filter(row -> row.fits(table.get(0))).count();
+        return fitting > 0 && 2 * fitting >= table.size() - 1;
+    }
+
+    /** Whether some column holds values of one kind, and the first record has something else there. */
+    static boolean isProven(List<CsvRecord> table) {
+        CsvRecord first = table.get(0);
+        for (int i = 0; i < first.size(); i++) {
+            CellKind column = kindBelow(table, i);
+            if (column.isValue()
+                    && first.kind(i) != CellKind.BLANK
+                    && first.kind(i).ofColumn() != column) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean resemblesData(List<CsvRecord> table) {
+        CsvRecord first = table.get(0);
+        boolean mayBeData = false;
+        for (int i = 0; i < first.size(); i++) {
+            CellKind kind = first.kind(i);
+            CellKind column = kindBelow(table, i);
+            boolean isLikeColumn = kind.isValue() && (column == kind.ofColumn() || !column.isValue());
+            if (isLikeColumn && kind != CellKind.LABEL && column != CellKind.TEXT) {
+                return true;
+            }
+            mayBeData |= isLikeColumn || (kind == CellKind.TEXT && recurs(table, i));
+        }
+        return mayBeData && !isProven(table);
+    }
+
+    /** Whether a field of the first record appears again in its column, other than in a repeated header. */
+    private static boolean recurs(List<CsvRecord> table, int index) {
+        CsvRecord first = table.get(0);
+        return table.stream()
+                .filter(row -> index < row.size() && !row.values.equals(first.values))
+                .anyMatch(row -> row.values.get(index).equals(first.values.get(index)));
+    }
+
+    /** Returns the kind that at least half of a column's values have, leaving out the first record. */
+    private static CellKind kindBelow(List<CsvRecord> table, int index) {
+        Map<CellKind, Integer> counts = new EnumMap<>(CellKind.class);
+        table.stream().skip(1).forEach(row -> counts.merge(row.kind(index).ofColumn(), 1, Integer::sum));
+        counts.remove(CellKind.BLANK);
+        int values = counts.values().stream().mapToInt(Integer::intValue).sum();
+        return counts.entrySet().stream()
+                .filter(count -> 2 * count.getValue() >= values)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(values == 0 ? CellKind.BLANK : CellKind.TEXT);
+    }
+}

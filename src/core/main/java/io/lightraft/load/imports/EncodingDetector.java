@@ -1,0 +1,167 @@
+package io.lightraft.load.imports;
+
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Finds an encoding in which every character of a file is valid. */
+final class EncodingDetector {
+
+    private static final Charset WESTERN = Charset.forName("windows-1252");
+    private static final int BUFFER = 64 << 10;
+    private static final int SAMPLE_CHARS = 1 << 20;
+
+    private static final List<String> COMMON =
+            List.of("shift_jis", "euc-kr", "gbk", "big5", "windows-1250", "windows-1251", "windows-1252", "macroman");
+
+    private static final String HIGH = "[^\\x00-\\x7F\u00A0]";
+
+    /** What text in another encoding looks like when it is read as windows-1252. */
+    private static final Pattern NOT_WESTERN = Pattern.compile(String.join(
+            "|",
+            "(" + HIGH + ")(?!\\1)" + HIGH + "{3}", // a word in another script
+            "\\p{L}[¡-©±²³¶¹¼-¿†‡„]\\p{Ll}", // a symbol within a word
+            "[ƒˆ˜‚¤¦¨¬¯¸Ÿ]\\p{L}|\\p{L}[ƒˆ˜‚¤¦¨¬¯¸Ÿ]", // characters that hardly anybody writes
+            "\\p{Ll}[ŽŠŒ]"));
+
+    /** @param followsValidText whether valid characters beyond ASCII came before it */
+    private record Invalid(long line, boolean followsValidText) {}
+
+    private final Path path;
+    private final List<String> notes;
+
+    EncodingDetector(Path path, List<String> notes) {
+        this.path = path;
+        this.notes = notes;
+    }
+
+    /**
+     * Takes the first that applies: a byte order mark, as browsers do; the user's choice; UTF-16 by its zero bytes;
+     * UTF-8; Western European Windows.
+     *
+     * @param given the character sets that the user's name may mean; empty if there is none
+     */
+    Charset detect(List<Charset> given) throws IOException {
+        String start;
+        try (InputStream in = Files.newInputStream(path)) {
+            start = HexFormat.of().formatHex(in.readNBytes(4));
+        }
+        Charset marked = byMark(start);
+        if (marked != null && given.isEmpty()) {
+            return firstValid(List.of(marked));
+        } else if (marked != null && firstInvalid(marked) == null) {
+            if (!given.get(0).name().regionMatches(0, marked.name(), 0, "UTF-8".length())) {
+                notes.add("--encoding was ignored: the file begins with the byte order mark of " + marked + ".");
+            }
+            return marked;
+        } else if (!given.isEmpty()) {
+            return firstValid(given);
+        } else if (start.matches("..00..00|00..00..")) {
+            return firstValid(List.of(start.startsWith("00") ? UTF_16BE : UTF_16LE));
+        }
+        Invalid invalid = firstInvalid(UTF_8);
+        return invalid == null ? UTF_8 : notUtf8(invalid);
+    }
+
+    private static @Nullable Charset byMark(String start) {
+        if (start.equals("fffe0000") || start.equals("0000feff")) {
+            return Charset.forName("UTF-32");
+        } else if (start.startsWith("fffe")) {
+            return UTF_16LE;
+        } else if (start.startsWith("feff")) {
+            return UTF_16BE;
+        }
+        return start.startsWith("efbbbf") ? UTF_8 : null;
+    }
+
+    private Charset firstValid(List<Charset> charsets) throws IOException {
+        long line = 1;
+        for (Charset charset : charsets) {
+            Invalid invalid = firstInvalid(charset);
+            if (invalid == null) {
+                return charset;
+            }
+            line = Math.max(line, invalid.line);
+        }
+        throw refusal(line, "invalid " + charsets.get(0) + " text. Correct it, or name the file's encoding");
+    }
+
+    private Charset notUtf8(Invalid invalid) throws IOException {
+        if (invalid.followsValidText) {
+            throw refusal(invalid.line, "invalid UTF-8 text. Correct it, or name the file's encoding");
+        }
+        String sample = new TextFile(path, WESTERN).start(invalid.line - 1, SAMPLE_CHARS);
+        if (firstInvalid(WESTERN) != null || NOT_WESTERN.matcher(sample).find()) {
+            throw refusal(invalid.line, "the text is not UTF-8, and its encoding is ambiguous. Name it");
+        }
+        notes.add("the file is not UTF-8 (line " + invalid.line + "), and was read as windows-1252. If its letters"
+                + " look wrong, use --encoding.");
+        return WESTERN;
+    }
+
+    /** Suggests only encodings in which the file can be read. */
+    private ImportException refusal(long line, String problem) throws IOException {
+        List<String> possible = new ArrayList<>();
+        for (String name : COMMON) {
+            List<Charset> charsets = Encodings.named(name);
+            if (!charsets.isEmpty() && firstInvalid(charsets.get(0)) == null) {
+                possible.add(name);
+            }
+        }
+        return new ImportException(
+                line,
+                problem + " with --encoding, such as " + String.join(", ", possible) + ". --dry-run shows the result");
+    }
+
+    private @Nullable Invalid firstInvalid(Charset charset) throws IOException {
+        CharsetDecoder decoder = charset.newDecoder();
+        ByteBuffer bytes = ByteBuffer.allocate(BUFFER);
+        CharBuffer chars = CharBuffer.allocate(2 * BUFFER);
+        long validChars = 0;
+        try (FileChannel in = FileChannel.open(path)) {
+            for (boolean ended = false; !ended; bytes.compact()) {
+                ended = in.read(bytes) < 0;
+                CoderResult result = decoder.decode(bytes.flip(), chars.clear(), ended);
+                validChars += chars.position();
+                if (result.isError()) {
+                    return invalidAfter(charset, validChars);
+                }
+            }
+        }
+        return null;
+    }
+
+    private Invalid invalidAfter(Charset charset, long validChars) throws IOException {
+        long line = 1;
+        int beyondAscii = 0;
+        try (Reader in = new BufferedReader(new InputStreamReader(Files.newInputStream(path), charset))) {
+            int previous = 0;
+            for (long i = 0; i < validChars; i++) {
+                int c = in.read();
+                line += TextFile.endsLine(previous, c) ? 1 : 0;
+                beyondAscii |= c >> 7;
+                previous = c;
+            }
+        }
+        return new Invalid(line, beyondAscii != 0);
+    }
+}

@@ -1,0 +1,88 @@
+package io.lightraft.load.imports;
+
+import io.lightraft.load.imports.RowSource.Quoted;
+import io.lightraft.load.imports.RowSource.Syntax;
+import io.lightraft.load.imports.RowSource.Typed;
+import io.lightraft.sql.schema.TableColumn;
+import org.jspecify.annotations.Nullable;
+
+/** A column of a text file. Converts its values as was decided last, and gathers the facts for the next decision. */
+final class FileColumn {
+
+    final String name;
+
+    /** Null if the table is new, or has no such column. */
+    final @Nullable TableColumn target;
+
+    final TargetKind kind;
+    private final Syntax syntax;
+    ColumnProfile profile;
+    ColumnDecision decision = ColumnDecision.TEXT;
+
+    FileColumn(String name, @Nullable TableColumn target, TargetKind kind, Syntax syntax) {
+        this.name = name;
+        this.target = target;
+        this.kind = kind;
+        this.syntax = syntax;
+        profile = new ColumnProfile(kind);
+    }
+
+    void forgetValues() {
+        profile = new ColumnProfile(kind);
+    }
+
+    /** Returns what is stored for a String, Quoted or Typed of the {@link RowSource}. */
+    @Nullable
+    Object convert(long line, Object value) {
+        if (value instanceof Typed typed) {
+            return convertTyped(line, typed);
+        }
+        String text = value instanceof Quoted quoted ? quoted.text() : (String) value;
+        if (text.isBlank()) {
+            return decision.conversion().readsNumbers() ? null : text;
+        }
+        byte[] blob = kind == TargetKind.AS_WRITTEN || value instanceof Quoted ? null : Literals.blob(text);
+        if (blob != null) {
+            profile.addTyped(line, blob, text);
+            return blob;
+        } else if (kind == TargetKind.AS_WRITTEN || kind == TargetKind.TEXT) {
+            profile.count(line, text);
+            return text;
+        }
+        return interpret(line, text, value instanceof Quoted);
+    }
+
+    private Object convertTyped(long line, Typed typed) {
+        boolean keepsText =
+                kind == TargetKind.AS_WRITTEN || (kind == TargetKind.TEXT && !(typed.value() instanceof byte[]));
+        if (keepsText) {
+            profile.count(line, typed.written());
+            return typed.written();
+        }
+        // JSON has no blobs, and often holds amounts in strings.
+        if (syntax == Syntax.JSON && kind.interpretsText() && typed.value() instanceof String text && !text.isBlank()) {
+            return interpret(line, text, false);
+        }
+        profile.addTyped(line, typed.value(), typed.written());
+        return typed.value();
+    }
+
+    private Object interpret(long line, String text, boolean isQuoted) {
+        boolean mayBeHex = kind == TargetKind.BYTES
+                && (text.startsWith("\\x") || (syntax != Syntax.JSON && text.startsWith("0x")));
+        byte[] bytes = mayBeHex ? Literals.hex(text, 2, text.length()) : null;
+        if (bytes != null) {
+            profile.addTyped(line, bytes, text);
+            return bytes;
+        }
+        Long truth = kind.truthValue(text);
+        if (truth != null) {
+            profile.addTruthValue(line, text);
+            return truth;
+        }
+        String digits = kind.isNumeric() ? LedgerNumbers.normalize(text) : text;
+        profile.addText(line, text, digits, isQuoted);
+        Object converted = decision.conversion().apply(digits, isQuoted);
+        return converted != null ? converted : text;
+    }
+}

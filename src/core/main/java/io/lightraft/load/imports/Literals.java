@@ -1,0 +1,47 @@
+package io.lightraft.load.imports;
+
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads numbers and blobs in the one form that Lightraft's export gives each of them. */
+final class Literals {
+
+    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*+)(\\.(0|\\d*[1-9])(e[-+]\\d\\d\\d?)?)?");
+
+    /** Any spelling of a number or a blob. The export with {@code --exact} quotes such text. */
+    private static final Pattern SIMILAR =
+            Pattern.compile("[-+\u2212]?(?:[.,]?\\d[\\d.,'\u2019\\h]*+(?:[eE][-+]?\\d++)?|Inf)|[xX]'\\p{XDigit}*+'");
+
+    private static final int MAX_NUMBER_CHARS = 30;
+
+    private Literals() {}
+
+    /** Returns a Long, Double or byte[], or null for any other text. */
+    static @Nullable Object parse(String text) {
+        byte[] blob = blob(text);
+        return blob != null ? blob : number(text);
+    }
+
+    static @Nullable Number number(String text) {
+        boolean isLiteral = text.length() <= MAX_NUMBER_CHARS
+                && (NUMBER.matcher(text).matches() || text.equals("Inf") || text.equals("-Inf"));
+        return isLiteral ? NumberStyle.POINT.parse(text) : null;
+    }
+
+    static byte @Nullable [] blob(String text) {
+        boolean isLiteral = text.length() > 2 && text.startsWith("X'") && text.endsWith("'");
+        return isLiteral ? hex(text, 2, text.length() - 1) : null;
+    }
+
+    /** Returns the bytes that a part of the text spells in hexadecimal, or null. */
+    static byte @Nullable [] hex(String text, int from, int to) {
+        boolean isHex =
+                (to - from) % 2 == 0 && text.chars().limit(to).skip(from).allMatch(HexFormat::isHexDigit);
+        return isHex ? HexFormat.of().parseHex(text, from, to) : null;
+    }
+
+    static boolean resemblesOne(String text) {
+        return SIMILAR.matcher(text).matches();
+    }
+}

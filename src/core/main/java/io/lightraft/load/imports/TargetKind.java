@@ -1,0 +1,67 @@
+package io.lightraft.load.imports;
+
+import io.lightraft.sql.schema.Affinity;
+import io.lightraft.sql.schema.TableColumn;
+import io.lightraft.sql.text.AsciiCase;
+import org.jspecify.annotations.Nullable;
+
+/** What a column is meant to hold. SQLite's affinity says less: it is the same for DECIMAL, BOOLEAN and DATE. */
+enum TargetKind {
+    /** The import creates the column. */
+    NEW,
+    /** The user has named it in {@code --text}. */
+    AS_WRITTEN,
+    TEXT,
+    INTEGER,
+    DECIMAL,
+    BOOLEAN,
+    BYTES,
+    TIME,
+    /** It has no type, or one that says nothing about its values. */
+    ANY;
+
+    static TargetKind of(@Nullable TableColumn column) {
+        if (column == null) {
+            return NEW;
+        }
+        String type = AsciiCase.lower(column.type());
+        if (Affinity.of(type, true) == Affinity.TEXT) {
+            return TEXT;
+        } else if (type.matches("bool(ean)?|bit(\\(1\\))?")) {
+            return BOOLEAN;
+        } else if (type.matches(".*(blob|bytea|binary).*")) {
+            return BYTES;
+        } else if (type.matches(".*int(eger|\\d+)?\\b.*|.*serial")) {
+            return INTEGER;
+        } else if (type.matches(".*(real|floa|doub|dec|num|money).*")) {
+            return DECIMAL;
+        }
+        return type.matches(".*(date|time).*") ? TIME : ANY;
+    }
+
+    boolean isNumeric() {
+        return this == INTEGER || this == DECIMAL;
+    }
+
+    /** Whether text in the file stands for something else in such a column. */
+    boolean interpretsText() {
+        return isNumeric() || this == BOOLEAN || this == BYTES;
+    }
+
+    /** Returns 1 or 0 for a word that is a truth value in such a column, and otherwise null. */
+    @Nullable
+    Long truthValue(String text) {
+        boolean mayBeWord = (this == BOOLEAN || this == INTEGER) && text.length() <= " false ".length();
+        if (!mayBeWord) {
+            return null;
+        }
+        // In an INTEGER column, F or N is more likely a code.
+        return switch (this == INTEGER && text.length() == 1 ? text : AsciiCase.lower(text.strip())) {
+            case "t", "true" -> 1L;
+            case "f", "false" -> 0L;
+            case "y", "yes", "on" -> this == BOOLEAN ? Long.valueOf(1) : null;
+            case "n", "no", "off" -> this == BOOLEAN ? Long.valueOf(0) : null;
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,106 @@
+package io.lightraft.load.imports;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Explains a row with too few or too many fields, and names the options that get the file in, the likeliest first. */
+final class UnevenRow {
+
+    private static final int MAX_FOOTER_LINES = 30;
+
+    private final CsvLayout layout;
+    private final CsvRecord row;
+    private final int expected;
+
+    UnevenRow(CsvLayout layout, CsvRecord row, int expected) {
+        this.layout = layout;
+        this.row = row;
+        this.expected = expected;
+    }
+
+    /** @param rest stands after the row */
+    ImportException refusal(TextFile file, CsvParser rest, boolean hasHeader) throws IOException {
+        List<String> advice = new ArrayList<>();
+        CsvRecord start = startOfTable();
+        if (start != null) {
+            advice.add("If the table begins on line " + start.line + ", use --skip " + (start.line - 1));
+        }
+        long linesToEnd = file.lastLineWithText() - row.line + 1;
+        String footer = linesToEnd <= MAX_FOOTER_LINES && row != layout.first() && endsTable(rest)
+                ? "If the table ends before " + row.shown() + ", use --skip-last " + linesToEnd
+                : null;
+        boolean isLikeData = !row.followsBlankLine && resemblesEarlierRows();
+        if (footer != null && start == null && !isLikeData) {
+            advice.add(footer);
+        }
+        if (layout.first().size() == 1 && expected == 1 && layout.dialect().delimiter() != '\t') {
+            advice.add("If the file has one column, use --delimiter tab");
+        }
+        advice.add(
+                row.size() < expected
+                        ? "To fill short rows with NULL, use --ragged"
+                        : "Put quotes around a value that contains "
+                                + layout.dialect().shownDelimiter()
+                                + ", or use --ragged to keep extra fields in further columns");
+        if (footer != null && isLikeData) {
+            advice.add(footer);
+        }
+        if (row.size() == 1 && row == layout.first()) {
+            advice.add("If the delimiter is not " + layout.dialect().shownDelimiter() + ", use --delimiter");
+        }
+        return new ImportException(
+                row.line,
+                "expected " + expected + (expected == 1 ? " field" : " fields")
+                        + (hasHeader ? " as in the header on line " + layout.first().line : "") + ", but found "
+                        + row.size() + ". " + String.join(". ", advice));
+    }
+
+    /** Returns the first record of a table further down, with or without a header; or null. */
+    private @Nullable CsvRecord startOfTable() {
+        List<CsvRecord> sample = layout.sample();
+        CsvRecord header = CsvHeader.furtherDown(sample);
+        if (header != null) {
+            return header;
+        }
+        int size = CsvSample.usualSize(sample);
+        for (int i = 1; i < sample.size() && size > layout.first().size(); i++) {
+            if (sample.get(i).size() == size) {
+                return CsvHeader.leadsRows(sample.subList(i, sample.size())) ? sample.get(i) : null;
+            }
+        }
+        return null;
+    }
+
+    /** Whether a blank line sets the row apart, or no regular row follows it. */
+    private boolean endsTable(CsvParser rest) throws IOException {
+        try {
+            for (CsvRecord next; !row.followsBlankLine && (next = rest.next()) != null; ) {
+                if (!next.isBlank() && next.fits(layout.first())) {
+                    return false;
+                }
+            }
+        } catch (ImportException e) {
+            // A footer is free text, whose quotes need not be well formed.
+        }
+        return true;
+    }
+
+    private boolean resemblesEarlierRows() {
+        List<CsvRecord> sample = layout.sample();
+        boolean followsData = sample.size() > 1 && sample.get(1).line < row.line;
+        if (!followsData || row.size() > expected) {
+            return true;
+        }
+        CsvRecord data = sample.get(1);
+        for (int i = 0; i < row.size(); i++) {
+            if (data.kind(i).isValue()
+                    && row.kind(i) != CellKind.BLANK
+                    && row.kind(i).ofColumn() != data.kind(i).ofColumn()) {
+                return false;
+            }
+        }
+        return row.filled() > 1 || row.kind(0).isValue();
+    }
+}

@@ -1,0 +1,81 @@
+package io.lightraft.load.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The declared type of an existing column says what the text in a file stands for. */
+class DeclaredTypeImportTests extends ImportTestBase {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            BOOLEAN       | t f TRUE No 1                  | 1 0 1 0 1
+            INTEGER       | t false 7 F                    | 1 0 7 'F'
+            TEXT          | t \\x00 007                    | 't' '\\x00' '007'
+            BLOB          | \\x00ff 0x0A X'' \\x \\xf      | X'00FF' X'0A' X'' X'' '\\xf'
+            BYTEA         | \\x31                          | X'31'
+            REAL          | +1,5 2,5- (3,5) 004,5 -Inf     | 1.5 -2.5 -3.5 4.5 -9.0e+999
+            DECIMAL(9, 2) | 12,34,567.5 1,000 -0           | 1234567.5 1000 0
+            INTEGER       | 1.200.000 48.250               | 1200000 48250
+            ``            | 1 2.5 word X'00'               | 1 2.5 'word' X'00'
+            ``            | 10115 01067                    | '10115' '01067'
+            """)
+    void convertsText(String type, String written, String stored) throws IOException {
+        sql.run("CREATE TABLE t(v " + type + ", w TEXT)");
+
+        imported("v;w\n" + written.replace(" ", ";x\n") + ";x\n");
+
+        assertThat(sql.rows("SELECT group_concat(quote(v), ' ') FROM t")).containsExactly(List.of(stored));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BOOLEAN, maybe", "BLOB, word", "TIMESTAMP, 2024-05-01 10:00:00+02", "STRING, 007", "INTEGER, 2.5"})
+    void pointsOutAValueThatDoesNotFit(String type, String value) throws IOException {
+        sql.run("CREATE TABLE t(v " + type + ")");
+
+        assertThat(imported("v\n" + value).notes()).singleElement().asString().startsWith("column \"v\": ");
+    }
+
+    @Test
+    void noColumnSettlesTheDecimalMarkOfAnother() throws IOException {
+        sql.run("CREATE TABLE t(sizes TEXT, kg REAL, n INTEGER)");
+        assertRefused("kg;n\n0,5;1.250\n", "column \"n\"", "--decimal");
+        assertRefused("sizes,n\nx,1.250\n", "column \"n\"", "--decimal");
+        assertRefused("{\"kg\":\"1,250\"}", "column \"kg\"", "--decimal");
+
+        imported("sizes,kg\n\"4,6\",1.250\n");
+        imported("kg;n\n0.5;1.250\n1.250;7\n", "decimal=comma");
+
+        assertThat(rows()).isEqualTo("'4,6',1.25,NULL / NULL,0.5,1250 / NULL,1.25,7");
+    }
+
+    @Test
+    void jsonFollowsTheDeclaredTypesToo() throws IOException {
+        sql.run("CREATE TABLE t(a TEXT, b BOOLEAN, c BLOB DEFAULT x'01', d)");
+
+        imported("{\"a\":2.50,\"b\":\"false\",\"c\":\"AP8=\",\"d\":2.50}\n{\"c\":\"\\\\x\"}\n{\"c\":null}", "text=d");
+
+        assertThat(rows("SELECT a, b, quote(c), d FROM t"))
+                .isEqualTo("'2.50',0,'X'00FF'','2.50' / NULL,NULL,'X''',NULL / NULL,NULL,'NULL',NULL");
+    }
+
+    @Test
+    void countsOnlyTheRowsThatTheTableTakes() throws IOException {
+        sql.run("CREATE TABLE t(a INT UNIQUE ON CONFLICT IGNORE); CREATE TABLE u(a UNIQUE ON CONFLICT REPLACE);"
+                + " CREATE VIEW v AS SELECT a FROM t; CREATE TRIGGER i INSTEAD OF INSERT ON v BEGIN SELECT 1; END");
+
+        ImportResult result = imported("a\n" + "1\n2\n".repeat(3_000) + "3\n");
+
+        assertThat(result.tables().get(0).rows()).isEqualTo(3);
+        assertThat(result.notes()).singleElement().asString().contains("5998 of the file's 6001 rows");
+        assertThat(imported("a\n1\n1\n", "table=u").notes())
+                .singleElement()
+                .asString()
+                .contains("REPLACE");
+        assertThat(imported("a\n1\n", "table=v").notes()).isEmpty();
+    }
+}
