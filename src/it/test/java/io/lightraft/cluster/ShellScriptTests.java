@@ -184,6 +184,27 @@ class ShellScriptTests {
     }
 
     @Test
+    void importFollowsTheSessionAndGuessesNothingThatWasSaid(@TempDir Path files) throws IOException {
+        Path file = Files.writeString(files.resolve("rows.txt"), "id,a\n1,a\n2,b|c\n");
+        Path barred = Files.writeString(files.resolve("barred.txt"), "p|q\nr|s\n");
+        sql("CREATE TABLE child(id, a REFERENCES t)");
+        assertThat(sql("PRAGMA query_only = ON", ".import " + file + " t").errors)
+                .contains("query_only");
+        assertThat(sql("PRAGMA foreign_keys = ON", ".import " + file + " child").errors)
+                .contains("FOREIGN KEY");
+        assertThat(sql(".import --dry-run " + file + " t").out).contains("Would import 2 rows", "2, 'b|c'");
+        assertThat(rows()).isEmpty();
+
+        sql(".import --csv --skip 1 " + file + " t");
+        Run run =
+                sql(".import --csv " + barred + " one", ".mode csv", ".import " + barred + " one", "SELECT * FROM one");
+        sql("DROP TABLE child", "DROP TABLE one");
+
+        assertThat(rows()).containsExactly("a", "b|c");
+        assertThat(run.out).isEqualTo("r|s\nr|s\n");
+    }
+
+    @Test
     void noWriteFollowsAFileCommandThatFailed(@TempDir Path files) throws IOException {
         Path loop = files.resolve("loop.sql");
         Files.writeString(loop, ".read " + loop);

@@ -15,9 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -33,6 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ImportCommand extends FileCommand {
 
     private static final String STANDARD_INPUT = "-";
+    private static final String DRY_RUN = "dry-run";
 
     private final Map<String, String> parameters = new LinkedHashMap<>();
 
@@ -62,7 +61,10 @@ public final class ImportCommand extends FileCommand {
         parameters.put("delimiter", character);
     }
 
-    @Option(names = "--quote", paramLabel = "CHAR", description = "The quote character, or none.")
+    @Option(
+            names = "--quote",
+            paramLabel = "CHAR",
+            description = "The quote character; none; or loose if quotes within quoted fields are not doubled.")
     void quote(String character) {
         parameters.put("quote", character);
     }
@@ -70,6 +72,34 @@ public final class ImportCommand extends FileCommand {
     @Option(names = "--skip", paramLabel = "LINES", description = "Skip this many lines at the start.")
     void skip(String lines) {
         parameters.put("skip", lines);
+    }
+
+    @Option(names = "--skip-last", paramLabel = "LINES", description = "Skip this many lines at the end.")
+    void skipLast(String lines) {
+        parameters.put("skip-last", lines);
+    }
+
+    @Option(names = "--ragged", arity = "0", description = "Allow rows with fewer or more fields than the header.")
+    void ragged(boolean given) {
+        parameters.put("ragged", String.valueOf(given));
+    }
+
+    @Option(
+            names = "--exact",
+            arity = "0",
+            description = "The file was exported with --exact: take each value as it is.")
+    void exact(boolean given) {
+        parameters.put("exact", String.valueOf(given));
+    }
+
+    @Option(
+            names = "--dry-run",
+            arity = "0",
+            description = "Show the decisions and the first rows, and change nothing.")
+    void dryRun(boolean given) {
+        if (given) {
+            parameters.put(DRY_RUN, "true");
+        }
     }
 
     @Option(names = "--header", arity = "0", description = "The first row names the columns.")
@@ -100,7 +130,10 @@ public final class ImportCommand extends FileCommand {
         parameters.merge("text", columns, (before, more) -> before + "," + more);
     }
 
-    @Option(names = "--key", paramLabel = "KEY", description = "The JSON key that holds the array of rows.")
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "The JSON key that holds the array of rows, such as result.records.")
     void key(String key) {
         parameters.put("key", key);
     }
@@ -119,26 +152,9 @@ public final class ImportCommand extends FileCommand {
     @Override
     void run(Transfers node, Path file) throws IOException {
         JsonNode result = send(node, file, parameters(), errors);
-        for (JsonNode table : result.path("tables")) {
-            long rows = table.path("rows").asLong();
-            boolean created = table.path("created").asBoolean();
-            String columns = table.path("columns")
-                    .valueStream()
-                    .map(column -> (column.path("name").asString() + " "
-                                    + column.path("type").asString())
-                            .strip())
-                    .collect(Collectors.joining(", ", " (", ")"));
-            out.println(String.format(
-                            Locale.ROOT,
-                            "Imported %,d %s into %s %s%s",
-                            rows,
-                            rows == 1 ? "row" : "rows",
-                            created ? "the new table" : "table",
-                            table.path("name").asString(),
-                            created ? columns : "")
-                    .replaceAll("\\p{Cc}", " "));
-        }
-        result.path("notes").forEach(note -> errors.println("note: " + note.asString()));
+        ImportReport report = new ImportReport(result);
+        report.lines().forEach(out::println);
+        report.notes().forEach(errors::println);
     }
 
     /**
@@ -150,7 +166,8 @@ public final class ImportCommand extends FileCommand {
      */
     public static JsonNode send(Transfers node, Path file, Map<String, String> options, PrintStream progress)
             throws IOException {
-        StringBuilder url = new StringBuilder("/db/import?progress");
+        StringBuilder url = new StringBuilder(options.containsKey(DRY_RUN) ? "/db/preview-import" : "/db/import");
+        url.append("?progress");
         options.forEach((name, value) -> url.append(parameter(name, value)));
         if (file.toString().equals(STANDARD_INPUT)) {
             return upload(node, url, System.in, -1, progress);
@@ -197,7 +214,8 @@ public final class ImportCommand extends FileCommand {
     }
 
     private static JsonNode refusal(NodeResponse response) {
-        String message = "the node runs an older release that does not support imports. Upgrade all nodes, then retry.";
+        String message =
+                "the node runs an older release that does not support this import. Upgrade all nodes, then retry.";
         try {
             if (response.status() != 404) {
                 Transfers.body(response);

@@ -2,11 +2,14 @@ package io.lightraft.cli.shell;
 
 import io.lightraft.backup.dump.BackupFile;
 import io.lightraft.cli.remote.ImportCommand;
+import io.lightraft.cli.remote.ImportReport;
 import io.lightraft.cli.remote.Transfers;
 import io.lightraft.jdbc.hrana.NodeResponse;
+import io.lightraft.load.imports.ImportOptions;
 import io.lightraft.server.format.OutputMode;
 import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -103,23 +106,11 @@ final class FileCommands {
 
     private Set<String> tablesLike(List<String> patterns) throws IOException {
         Set<String> tables = new TreeSet<>();
-        List<String> errors = new ArrayList<>();
         for (String pattern : patterns) {
-            List<String> found = new ArrayList<>();
             String sql = "SELECT name FROM sqlite_schema WHERE type IN ('table', 'view') AND name LIKE ?";
-            backend.query(new Statement(sql, List.of(pattern), Map.of()), new ResultSink() {
-                @Override
-                public void row(@Nullable Object[] values) {
-                    found.add(String.valueOf(values[0]));
-                }
-
-                @Override
-                public void failed(int code, String message) {
-                    errors.add(message);
-                }
-            });
-            if (found.isEmpty() || !errors.isEmpty()) {
-                throw new IOException(errors.isEmpty() ? "no such table: " + pattern : errors.get(0));
+            List<String> found = firstColumn(new Statement(sql, List.of(pattern), Map.of()));
+            if (found.isEmpty()) {
+                throw new IOException("no such table: " + pattern);
             }
             tables.addAll(found);
         }
@@ -152,24 +143,65 @@ final class FileCommands {
         Map<String, String> parameters = new HashMap<>(options.parameters());
         parameters.put("table", operands.get(1));
         parameters.putIfAbsent("header", "match");
-        // As in sqlite3, the mode and .separator describe the file too. With the default of either, it is detected.
-        if (!parameters.containsKey("format")
-                && (out.format().hasOwnSeparator() || out.format().mode() == OutputMode.TSV)) {
-            parameters.putIfAbsent("delimiter", out.format().separator());
+        String delimiter = delimiter(words, parameters.containsKey("format"));
+        if (delimiter != null) {
+            parameters.putIfAbsent("delimiter", delimiter);
+        }
+        if (isOn(Setting.QUERY_ONLY) && !parameters.containsKey("dry-run")) {
+            throw new IOException("attempt to write a readonly database: PRAGMA query_only is on");
+        }
+        for (Setting setting : ImportOptions.SESSION_SETTINGS) {
+            parameters.put(setting.pragma(), String.valueOf(isOn(setting)));
         }
         out.flush();
-        JsonNode reply;
-        try (Transfers node = node()) {
-            reply = ImportCommand.send(node, path(operands.get(0)), parameters, progress);
+        JsonNode reply = ImportCommand.send(node(), path(operands.get(0)), parameters, progress);
+        ImportReport report = new ImportReport(reply);
+        for (String note : report.notes()) {
+            out.notice(note + "\n");
         }
-        for (JsonNode note : reply.path("notes")) {
-            out.notice("note: " + note.asString() + "\n");
+        if (report.isDryRun()) {
+            out.write(String.join("\n", report.lines()) + "\n");
+            return;
         }
         for (JsonNode table : reply.path("tables")) {
             long rows = table.path("rows").asLong();
             out.confirm(rows + (rows == 1 ? " row" : " rows") + " imported into "
                     + table.path("name").asString() + "\n");
         }
+    }
+
+    /** As in sqlite3, --csv, the mode and .separator describe the file. Returns null if it is to be detected. */
+    private @Nullable String delimiter(List<String> words, boolean namesFormat) {
+        if (words.stream().anyMatch(word -> word.matches("--?csv"))) {
+            return ",";
+        }
+        OutputMode mode = out.format().mode();
+        boolean isChosen = out.format().hasOwnSeparator() || mode == OutputMode.CSV || mode == OutputMode.TSV;
+        return isChosen && !namesFormat ? out.format().separator() : null;
+    }
+
+    private boolean isOn(Setting setting) throws IOException {
+        return firstColumn(Statement.of("PRAGMA " + setting.pragma())).contains("1");
+    }
+
+    private List<String> firstColumn(Statement query) throws IOException {
+        List<String> found = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
+        backend.query(query, new ResultSink() {
+            @Override
+            public void row(@Nullable Object[] values) {
+                found.add(String.valueOf(values[0]));
+            }
+
+            @Override
+            public void failed(int code, String message) {
+                errors.add(message);
+            }
+        });
+        if (!errors.isEmpty()) {
+            throw new IOException(errors.get(0));
+        }
+        return found;
     }
 
     private Transfers node() throws IOException {

@@ -86,7 +86,10 @@ class EveryCommandTests {
             out.write(pages, 0, ImportStep.PAGE_BYTES);
         }
         ImportStep insert = new ImportStep(
-                ImportStep.Kind.INSERT, "INSERT INTO t SELECT a FROM " + ImportStep.SCHEMA + ".r WHERE rowid BETWEEN ? AND ?", 1, 1);
+                ImportStep.Kind.INSERT,
+                "INSERT INTO t SELECT a FROM " + ImportStep.SCHEMA + ".r WHERE rowid BETWEEN ? AND ?",
+                1,
+                1);
         return new Command.Import(
                 Settings.NONE, pages.length, List.of(insert), () -> new ByteArrayInputStream(packed.toByteArray()));
     }

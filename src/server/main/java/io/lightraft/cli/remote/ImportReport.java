@@ -1,0 +1,70 @@
+package io.lightraft.cli.remote;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** Puts a node's answer to an import into lines for the user. */
+public final class ImportReport {
+
+    private final JsonNode answer;
+
+    public ImportReport(JsonNode answer) {
+        this.answer = answer;
+    }
+
+    public boolean isDryRun() {
+        return answer.path("dryRun").asBoolean(false);
+    }
+
+    /** Says how the file was read, and what became of its rows. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        if (answer.has("readAs")) {
+            lines.add("Read as " + answer.path("readAs").asString());
+        }
+        for (JsonNode table : answer.path("tables")) {
+            lines.add(summary(table));
+            for (JsonNode row : table.path("firstRows")) {
+                lines.add(row.valueStream().map(JsonNode::asString).collect(Collectors.joining(", ", "  ", "")));
+            }
+        }
+        if (isDryRun()) {
+            lines.add("Dry run: nothing was changed, and constraints were not checked.");
+        }
+        return lines.stream().map(ImportReport::printable).toList();
+    }
+
+    public List<String> notes() {
+        return answer.path("notes")
+                .valueStream()
+                .map(note -> printable("note: " + note.asString()))
+                .toList();
+    }
+
+    private String summary(JsonNode table) {
+        long rows = table.path("rows").asLong();
+        boolean created = table.path("created").asBoolean();
+        String columns = table.path("columns")
+                .valueStream()
+                .map(column -> (column.path("name").asString() + " "
+                                + column.path("type").asString())
+                        .strip())
+                .collect(Collectors.joining(", ", " (", ")"));
+        return String.format(
+                Locale.ROOT,
+                "%s %,d %s into %s %s%s",
+                isDryRun() ? "Would import" : "Imported",
+                rows,
+                rows == 1 ? "row" : "rows",
+                created ? "the new table" : "table",
+                table.path("name").asString(),
+                created || isDryRun() ? columns : "");
+    }
+
+    private static String printable(String line) {
+        return line.replaceAll("[\\p{Cc}\\u202A-\\u202E\\u2066-\\u2069]", " ");
+    }
+}
