@@ -12,6 +12,7 @@ import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.function.DateFunctions;
 import io.lightraft.sql.guard.LongTexts;
+import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.watchdog.StatementWatch;
 import java.io.IOException;
 import java.sql.PreparedStatement;
@@ -41,6 +42,7 @@ final class QueryRunner implements AutoCloseable {
     private final StatementCache statements;
     private final StatementWatch watch;
     private final DateFunctions dates;
+    private final CurrentSchema schema;
     private final LongTexts texts;
     private long schemaVersion = Long.MIN_VALUE;
 
@@ -53,7 +55,9 @@ final class QueryRunner implements AutoCloseable {
         this.statements = statements;
         this.watch = watch;
         dates = DateFunctions.ofReader(connection);
-        texts = LongTexts.ofReader(connection, Math.max(limits.maxValueBytes(), ClusterLimits.DEFAULT.maxValueBytes()));
+        schema = new CurrentSchema(connection);
+        int maxValueBytes = Math.max(limits.maxValueBytes(), ClusterLimits.DEFAULT.maxValueBytes());
+        texts = LongTexts.of(connection, schema, maxValueBytes, true);
     }
 
     /** Passes a query's columns and rows to the sink, but not their end. */
@@ -123,7 +127,7 @@ final class QueryRunner implements AutoCloseable {
         long version = statements.number("PRAGMA schema_version");
         if (version != schemaVersion) {
             statements.clear();
-            texts.forgetSchema();
+            schema.invalidate();
             statements.execute(READ_SCHEMA);
             schemaVersion = version;
         }

@@ -12,6 +12,7 @@ import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableColumn;
+import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
@@ -179,7 +180,7 @@ final class SqliteImport {
         ImportPlan.Rows rows = copy(source, name, names, names, firstRows);
         plan.insert(rows);
         report(rows, true, columns, firstRows);
-        if (Rowids.hasAutoincrement(definition.sql())) {
+        if (TableDefinition.hasAutoincrement(definition.sql())) {
             String literal = Token.literal(name);
             for (long last : Queries.list(
                     source, "SELECT seq FROM sqlite_sequence WHERE name = ? LIMIT 1", row -> row.getLong(1), name)) {
@@ -212,7 +213,7 @@ final class SqliteImport {
             return null;
         }
         String name = Rowids.name(source, "main", table.name());
-        return name != null && Rowids.ALIASES.contains(name) ? name : null;
+        return name != null && TableDefinition.ROWID_ALIASES.contains(name) ? name : null;
     }
 
     private void fill(SQLiteConnection source, SchemaObject table, TargetTable existing, boolean checksForeignKeys)

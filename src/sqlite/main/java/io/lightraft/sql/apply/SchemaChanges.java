@@ -66,7 +66,7 @@ final class SchemaChanges {
             return row == null ? null : complaint(row);
         }
         // A write to rows was checked before it became an entry, but on a node that may have lagged.
-        return refusal(ShadowTables.complaint(writer.connection(), sql, head, traits.ordinaryTables));
+        return refusal(ShadowTables.complaint(writer.connection(), sql, head, traits.ordinaryTables()));
     }
 
     /**

@@ -1,29 +1,20 @@
 package io.lightraft.sql.apply;
 
-import io.lightraft.sql.connection.Queries;
-import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.guard.FullTextCalls;
+import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/**
- * What in a writer's schema makes a write do more than its text shows. Each fact is read when it is first needed, and
- * the object is replaced when the schema changes, or a change is undone.
- */
+/** What in a writer's schema makes a write do more than its text shows. */
 final class SchemaTraits {
-
-    private static final String DEFINITIONS = """
-            SELECT type = 'trigger', type = 'table' AND rootpage = 0, sql
-            FROM (SELECT * FROM main.sqlite_schema UNION ALL SELECT * FROM temp.sqlite_schema)
-            WHERE name NOT GLOB '_lightraft_*' AND sql IS NOT NULL
-              AND name NOT IN ('sqlite_sequence', 'sqlite_stat1', 'sqlite_stat4')""";
 
     /** These read the session's counts, or can make a statement start again with a long pattern. */
     private static final List<String> FUNCTIONS = List.of("changes", "last_insert_rowid", "like", "glob");
@@ -31,19 +22,23 @@ final class SchemaTraits {
     /** SQLite's own tables and pragmas. They may run SQL, or hide rows from the update hook. */
     private static final List<String> PREFIXES = List.of("sqlite_", "pragma_");
 
-    private record Definition(boolean isTrigger, boolean isVirtual, String sql) {}
+    private static final Set<String> TABLES_OF_SQLITE = Set.of("sqlite_sequence", "sqlite_stat1", "sqlite_stat4");
 
     private record Summary(boolean isPlain, boolean hasTriggers, boolean mayCallChanges) {}
 
-    /** The tables that are named like shadow tables, but are known not to be. */
-    final Set<String> ordinaryTables = new HashSet<>();
+    private final CurrentSchema.Fact<Set<String>> ordinaryTables;
+    private final CurrentSchema.Fact<Summary> summary;
+    private final CurrentSchema.Fact<FullTextCalls> fullTextCalls;
 
-    private final WriteConnection writer;
-    private @Nullable Summary summary;
-    private @Nullable FullTextCalls fullTextCalls;
+    SchemaTraits(CurrentSchema schema) {
+        ordinaryTables = schema.fact(HashSet::new);
+        summary = schema.fact(() -> summarize(schema.all()));
+        fullTextCalls = schema.fact(() -> new FullTextCalls(schema.all()));
+    }
 
-    SchemaTraits(WriteConnection writer) {
-        this.writer = writer;
+    /** Returns the tables that are named like shadow tables, but are known not to be. The caller adds to them. */
+    Set<String> ordinaryTables() throws SQLException {
+        return ordinaryTables.get();
     }
 
     /**
@@ -51,12 +46,12 @@ final class SchemaTraits {
      * table takes part in it, and the update hook tells which rowid it inserted last.
      */
     boolean keepsPlain(SqlHead head) throws SQLException {
-        boolean triggersMayInsert = summary().hasTriggers && head.inserts();
-        return summary().isPlain && !triggersMayInsert;
+        boolean triggersMayInsert = summary.get().hasTriggers && head.inserts();
+        return summary.get().isPlain && !triggersMayInsert;
     }
 
     boolean mayCallChanges() throws SQLException {
-        return summary().mayCallChanges;
+        return summary.get().mayCallChanges;
     }
 
     /** Whether running a statement may call a function of full-text search. */
@@ -64,24 +59,20 @@ final class SchemaTraits {
         if (head.changesSchema() && !head.countsRows() && !head.word().equals("TABLE")) {
             return false; // views and triggers don't run when they are defined
         }
-        if (fullTextCalls == null) {
-            fullTextCalls = new FullTextCalls(writer);
-        }
-        return fullTextCalls.mayBeIn(sql);
+        return fullTextCalls.get().mayBeIn(sql);
     }
 
-    private Summary summary() throws SQLException {
-        if (summary == null) {
-            List<Definition> all = Queries.list(
-                    writer.connection(),
-                    DEFINITIONS,
-                    row -> new Definition(row.getBoolean(1), row.getBoolean(2), row.getString(3)));
-            summary = new Summary(
-                    all.stream().allMatch(definition -> !definition.isVirtual && isPlain(definition.sql)),
-                    all.stream().anyMatch(Definition::isTrigger),
-                    all.stream().anyMatch(definition -> AsciiCase.contains(definition.sql, "changes")));
-        }
-        return summary;
+    private static Summary summarize(List<SchemaObject> schema) {
+        List<SchemaObject> all =
+                schema.stream().filter(object -> !isOwn(object)).toList();
+        return new Summary(
+                all.stream().allMatch(object -> !object.isVirtualTable() && isPlain(object.sql())),
+                all.stream().anyMatch(object -> object.type() == SchemaObject.Type.TRIGGER),
+                all.stream().anyMatch(object -> AsciiCase.contains(object.sql(), "changes")));
+    }
+
+    private static boolean isOwn(SchemaObject object) {
+        return object.name().startsWith(SqlText.RESERVED_PREFIX + "_") || TABLES_OF_SQLITE.contains(object.name());
     }
 
     /** Whether a text names none of {@link #FUNCTIONS}, and nothing that begins with one of {@link #PREFIXES}. */

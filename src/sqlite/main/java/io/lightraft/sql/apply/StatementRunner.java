@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
@@ -60,7 +61,8 @@ final class StatementRunner implements AutoCloseable {
     private final @Nullable LargestRowid largest;
 
     private final Rules rules;
-    private SchemaTraits traits;
+    private final CurrentSchema current;
+private final SchemaTraits traits;
     private long returnableBytes;
     /** Whether the current statement has started to execute. */
     private boolean ran;
@@ -80,14 +82,15 @@ final class StatementRunner implements AutoCloseable {
         this.counts = counts;
         this.rules = rules;
         schema = new SchemaChanges(writer, rules);
-        traits = new SchemaTraits(writer);
+        current = new CurrentSchema(writer.connection());
+traits = new SchemaTraits(current);
         errors = new StatementErrors(writer.file(), rules, budget);
-        largest = rules.watchesLargestRowid() ? new LargestRowid(writer, rules) : null;
+        largest = rules.watchesLargestRowid() ? new LargestRowid(writer, current, rules) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
         ofNode = new NodeFunctions(writer.connection(), rules);
         budget.attach(writer.connection());
-        texts = LongTexts.ofWriter(writer.connection(), limits.maxValueBytes(), rules.treatsLongPatternsAsHeavy());
-        patches = LongTexts.ofPatches(writer.connection(), limits.maxValueBytes());
+        texts = LongTexts.of(writer.connection(), current, limits.maxValueBytes(), rules.treatsLongPatternsAsHeavy());
+        patches = LongTexts.ofPatches(writer.connection(), current, limits.maxValueBytes());
     }
 
     void stopWhen(BooleanSupplier condition) {
@@ -117,13 +120,8 @@ final class StatementRunner implements AutoCloseable {
     }
 
     private void forgetSchema() {
-        traits = new SchemaTraits(writer);
-        if (largest != null) {
-            largest.forgetSchema();
-        }
-        texts.forgetSchema();
-        patches.forgetSchema();
-        writer.cache().clear();
+current.invalidate();
+writer.cache().clear();
     }
 
     /** Whether a statement is a plain write; see {@link SchemaTraits#keepsPlain}. */

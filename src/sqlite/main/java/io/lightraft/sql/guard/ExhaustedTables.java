@@ -5,6 +5,8 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.SqliteConnections.Instruction;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -24,35 +26,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExhaustedTables {
 
-    private static final String TABLES = "SELECT name, sql FROM main.sqlite_schema WHERE type = 'table' AND rootpage";
-
     private final WriteConnection writer;
+    private final CurrentSchema schema;
 
-    /** For each table that was found exhausted, the query that tells whether it still is; null until needed. */
-    private @Nullable Map<String, String> probes;
-    /** Whether a table was ever found. If not, no schema change or rollback can add one. */
+    /** For each table that was found exhausted, the query that tells whether it still is. A table may be renamed. */
+    private final CurrentSchema.Fact<Map<String, String>> probes;
+
+    /** Whether the first search has found no table. Then no schema change or rollback can add one. */
+    private boolean hasNone;
+
     private boolean everFound;
 
-    ExhaustedTables(WriteConnection writer) {
+    ExhaustedTables(WriteConnection writer, CurrentSchema schema) {
         this.writer = writer;
-    }
-
-    void forgetSchema() {
-        if (everFound) {
-            probes = null; // a table may have been renamed
-        }
+        this.schema = schema;
+        probes = schema.fact(this::search);
     }
 
     /** Returns the names of the tables that are exhausted now, shadow tables included. */
     Set<String> now() throws SQLException {
-        if (probes == null) {
-            probes = search();
-        }
-        if (probes.isEmpty()) {
+        if (hasNone) {
             return Set.of();
         }
         Set<String> tables = new HashSet<>();
-        for (Map.Entry<String, String> probe : probes.entrySet()) {
+        for (Map.Entry<String, String> probe : probes.get().entrySet()) {
             if (finds(writer, probe.getValue())) {
                 tables.add(probe.getKey());
             }
@@ -62,19 +59,22 @@ final class ExhaustedTables {
 
     private Map<String, String> search() throws SQLException {
         Map<String, String> found = new HashMap<>();
-        for (Map.Entry<String, String> table :
-                writer.jdbc().query(TABLES, (row, number) -> Map.entry(row.getString(1), row.getString(2)))) {
-            String rowid = AsciiCase.contains(table.getValue(), "rowid") // reading every table's columns is slow
-                    ? Rowids.name(writer.connection(), "main", table.getKey())
+        for (SchemaObject table : schema.main().objects()) {
+            if (!table.isStoredTable()) {
+                continue;
+            }
+            String rowid = AsciiCase.contains(table.sql(), "rowid") // reading every table's columns is slow
+                    ? Rowids.name(writer.connection(), "main", table.name())
                     : "rowid";
             if (rowid != null) {
-                String probe = probe("main." + Token.quoted(table.getKey()), rowid);
-                if (finds(writer, probe) && !Rowids.hasAutoincrement(table.getValue())) {
-                    found.put(table.getKey(), probe);
+                String probe = probe("main." + Token.quoted(table.name()), rowid);
+                if (finds(writer, probe) && !table.hasAutoincrement()) {
+                    found.put(table.name(), probe);
                     everFound = true;
                 }
             }
         }
+        hasNone = !everFound;
         return found;
     }
 

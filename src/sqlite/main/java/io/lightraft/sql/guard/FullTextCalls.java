@@ -1,12 +1,10 @@
 package io.lightraft.sql.guard;
 
-import io.lightraft.sql.connection.Queries;
-import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,50 +18,37 @@ import java.util.Set;
  */
 public final class FullTextCalls {
 
-    private static final String SCHEMA =
-            "(SELECT * FROM main.sqlite_schema UNION ALL SELECT * FROM temp.sqlite_schema)";
-
-    private static final String HAS_VIRTUAL_TABLES =
-            "SELECT EXISTS(SELECT 1 FROM " + SCHEMA + " WHERE type = 'table' AND rootpage = 0)";
-
-    private static final String DEFINITIONS = "SELECT tbl_name, rootpage > 0, sql FROM " + SCHEMA
-            + " WHERE type <> 'index' AND (rootpage = 0 OR instr(lower(sql), 'references'))";
-
-    /** @param name that of the view or table; for a trigger, the one that it is on */
-    private record Definition(String name, boolean isOrdinaryTable, String sql) {}
-
     private final boolean hasVirtualTables;
     /** The views and tables whose use may lead to a call, in lower case. */
     private final Set<String> relations = new HashSet<>();
 
-    public FullTextCalls(WriteConnection writer) throws SQLException {
-        hasVirtualTables = writer.number(HAS_VIRTUAL_TABLES) > 0;
+    public FullTextCalls(List<SchemaObject> schema) {
+        hasVirtualTables = schema.stream().anyMatch(SchemaObject::isVirtualTable);
         if (!hasVirtualTables) {
             return;
         }
-        List<Definition> open = new ArrayList<>(Queries.list(
-                writer.connection(),
-                DEFINITIONS,
-                row -> new Definition(AsciiCase.lower(row.getString(1)), row.getBoolean(2), row.getString(3))));
+        List<SchemaObject> open = new ArrayList<>(schema);
+        open.removeIf(object -> object.type() == SchemaObject.Type.INDEX);
         boolean hasGrown = true;
         while (hasGrown) {
             hasGrown = open.removeIf(this::addIfCalling);
         }
     }
 
-    private boolean addIfCalling(Definition definition) {
-        if (!definition.isOrdinaryTable) {
-            boolean calls = mayBeIn(definition.sql);
+    private boolean addIfCalling(SchemaObject definition) {
+        String name = AsciiCase.lower(definition.table());
+        if (!definition.isStoredTable()) {
+            boolean calls = mayBeIn(definition.sql());
             if (calls) {
-                relations.add(definition.name);
+                relations.add(name);
             }
             return calls;
         }
-        if (!relations.contains(definition.name)) {
+        if (!relations.contains(name)) {
             return false;
         }
         // A change of the tables that it refers to may cascade to it, and fire its triggers.
-        List<Token> tokens = SqlLexer.tokens(definition.sql);
+        List<Token> tokens = SqlLexer.tokens(definition.sql());
         for (int i = 1; i < tokens.size(); i++) {
             if (tokens.get(i - 1).isWord("REFERENCES")) {
                 relations.add(AsciiCase.lower(tokens.get(i).text()));

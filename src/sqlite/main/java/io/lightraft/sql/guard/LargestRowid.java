@@ -3,6 +3,9 @@ package io.lightraft.sql.guard;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -33,11 +36,6 @@ public final class LargestRowid {
 
     private static final Pattern DIGITS = Pattern.compile("[0-9]{1,19}");
 
-    /** Lists the virtual tables, those that may have AUTOINCREMENT, and those whose names are not ASCII. */
-    private static final String SPECIAL = "SELECT '%1$s', name, rootpage = 0, sql FROM %1$s.sqlite_schema"
-            + " WHERE type = 'table' AND (rootpage = 0 OR instr(lower(sql), 'autoincrement')"
-            + " OR length(name) < octet_length(name))";
-
     private record Table(String schema, String name) {
 
         /** Whether the hook may mean this table. The driver garbles a name from its first emoji or the like on. */
@@ -55,19 +53,20 @@ public final class LargestRowid {
         }
     }
 
-    private record Definition(boolean isVirtual, String sql) {}
-
-    private final WriteConnection writer;
     private final ExhaustedTables exhausted;
 
-    /** The result of {@link #SPECIAL}; null if the schema may have changed. */
-    private @Nullable Map<Table, Definition> special;
+    /**
+     * The virtual tables, those that may have AUTOINCREMENT, and those whose names are not ASCII. Read before a statement
+     * runs, because its failure may roll back the creation of its tables.
+     */
+    private final CurrentSchema.Fact<Map<Table, SchemaObject>> special;
 
     private @Nullable Watch watch;
 
-    public LargestRowid(WriteConnection writer, Rules rules) {
-        this.writer = writer;
-        exhausted = new ExhaustedTables(writer);
+    public LargestRowid(WriteConnection writer, CurrentSchema current, Rules rules) {
+
+        exhausted = new ExhaustedTables(writer, current);
+        special = current.fact(() -> findSpecial(current));
         writer.addUpdateListener((type, schema, table, rowid) -> {
             if (watch != null && type != SQLiteUpdateListener.Type.DELETE) {
                 watch.written(type == SQLiteUpdateListener.Type.INSERT, schema, table, rowid);
@@ -76,12 +75,6 @@ public final class LargestRowid {
                 }
             }
         });
-    }
-
-    /** Clears the caches. Call this after a schema change, or when one is undone. */
-    public void forgetSchema() {
-        special = null;
-        exhausted.forgetSchema();
     }
 
     /** Begins to watch a statement that is about to run. Returns an error message if it must not run, or else null. */
@@ -96,7 +89,7 @@ public final class LargestRowid {
         if (table != null) {
             return alreadyIn(table);
         }
-        watch = new Watch(statement, tables, special());
+        watch = new Watch(statement, tables, special.get());
         return null;
     }
 
@@ -123,25 +116,30 @@ public final class LargestRowid {
                 + " rowid first: UPDATE \"" + table + "\" SET rowid = ... WHERE rowid = " + Long.MAX_VALUE;
     }
 
-    /** Read before a statement runs, because its failure may roll back the creation of its tables. */
-    private Map<Table, Definition> special() {
-        if (special == null) {
-            Map<Table, Definition> found = new LinkedHashMap<>();
-            writer.jdbc().query(SPECIAL.formatted("main") + " UNION ALL " + SPECIAL.formatted("temp"), row -> {
-                found.put(
-                        new Table(row.getString(1), row.getString(2)),
-                        new Definition(row.getBoolean(3), row.getString(4)));
-            });
-            special = found;
+    private static Map<Table, SchemaObject> findSpecial(CurrentSchema current) throws SQLException {
+        Map<Table, SchemaObject> found = new LinkedHashMap<>();
+        current.main().objects().stream()
+                .filter(LargestRowid::isSpecial)
+                .forEach(table -> found.put(new Table("main", table.name()), table));
+        current.temporary().stream()
+                .filter(LargestRowid::isSpecial)
+                .forEach(table -> found.put(new Table("temp", table.name()), table));
+        return found;
+    }
+
+    private static boolean isSpecial(SchemaObject object) {
+        if (!object.isStoredTable()) {
+            return object.isVirtualTable();
         }
-        return special;
+        return AsciiCase.contains(object.sql(), "autoincrement")
+                || object.name().chars().anyMatch(c -> c > Byte.MAX_VALUE);
     }
 
     /** What one statement has written. It runs no SQL, which is not allowed within the hook. */
     private static final class Watch {
         private final Statement statement;
         private final Set<String> exhaustedBefore;
-        private final Map<Table, Definition> special;
+        private final Map<Table, SchemaObject> special;
 
         /** The tables that got the largest rowid or a random one. Only the first is sure to be alike on all nodes. */
         private final Set<Table> suspects = new LinkedHashSet<>();
@@ -152,7 +150,7 @@ public final class LargestRowid {
         /** One of SQLite's own tables that got too large a rowid. The hook misses the rows that SQLite adds to those. */
         private @Nullable String systemTable;
 
-        Watch(Statement statement, Set<String> exhaustedBefore, Map<Table, Definition> special) {
+        Watch(Statement statement, Set<String> exhaustedBefore, Map<Table, SchemaObject> special) {
             this.statement = statement;
             this.exhaustedBefore = exhaustedBefore;
             this.special = special;
@@ -222,8 +220,8 @@ public final class LargestRowid {
         }
 
         private boolean hasAutoincrement(Table table) {
-            Definition definition = special.get(table);
-            return definition != null && Rowids.hasAutoincrement(definition.sql);
+            SchemaObject definition = special.get(table);
+            return definition != null && definition.hasAutoincrement();
         }
 
         /** Returns the name of the table, or of the virtual table that keeps its rows in it. */
@@ -232,8 +230,8 @@ public final class LargestRowid {
                 return table.name;
             }
             String owner = table.name.substring(0, table.name.lastIndexOf('_'));
-            Definition definition = special.get(new Table(table.schema, owner));
-            return definition != null && definition.isVirtual ? owner : table.name;
+            SchemaObject definition = special.get(new Table(table.schema, owner));
+            return definition != null && definition.isVirtualTable() ? owner : table.name;
         }
     }
 }

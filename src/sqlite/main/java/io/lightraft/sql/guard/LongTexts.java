@@ -2,14 +2,13 @@ package io.lightraft.sql.guard;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.function.LongTextFunctions;
+import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -46,22 +45,6 @@ public final class LongTexts {
 
     private static final String LAST_LETTERS = "mxrehMXREH";
 
-    private static final String OLD_FULL_TEXT =
-            "SELECT 1 FROM main.sqlite_schema WHERE type = 'table' AND substr(name, -7) = '_segdir'";
-
-    /** How often a reader checks the schema. Missing a brand-new definition only makes a statement slow. */
-    private static final long POLL_NANOS = 100_000_000;
-
-    private static final String SCHEMA = "SELECT iif(type IN ('trigger', 'index'), tbl_name, name), sql"
-            + " FROM main.sqlite_schema WHERE sql IS NOT NULL";
-
-    /**
-     * Finds the tables that refer to each table. Their definitions count for it too, as changes may cascade to them.
-     */
-    private static final String REFERRING = "SELECT f.\"table\", t.name"
-            + " FROM main.sqlite_schema t, pragma_foreign_key_list(t.name) f"
-            + " WHERE t.type = 'table' AND f.on_update || f.on_delete <> 'NO ACTIONNO ACTION'";
-
     /** Commands that evaluate the indexes and constraints of tables that they don't name. */
     private static final List<String> CHECKS_ALL = List.of("reindex", "integrity_check", "quick_check");
 
@@ -71,69 +54,52 @@ public final class LongTexts {
     private final SQLiteConnection connection;
     private final Map<String, Integer> functions;
     private final int maxValueBytes;
-    /** Whether the connection writes. A writer is told of every schema change, so it doesn't poll. */
-    private final boolean isWriter;
+    private final CurrentSchema schema;
 
     private boolean replaced;
     private boolean takesPatterns;
     private int usual;
     /** The result of {@link #callLimit} for each view, trigger and table with such calls, by the name that uses it. */
-    private Map<String, Integer> definitions = Map.of();
-
-    private long schemaVersion = -1;
-    private long lookedNanos;
-
-    private boolean known;
+    private final CurrentSchema.Fact<Map<String, Integer>> definitions;
 
     private LongTexts(
             SQLiteConnection connection,
+            CurrentSchema schema,
             Map<String, Integer> functions,
             int maxValueBytes,
-            boolean patterns,
-            boolean isWriter)
+            boolean patterns)
             throws SQLException {
         this.connection = connection;
+        this.schema = schema;
         this.functions = functions;
-        this.isWriter = isWriter;
         this.maxValueBytes = maxValueBytes;
+        definitions = schema.fact(this::findSlowDefinitions);
         takesPatterns = !patterns;
         if (patterns) {
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LIKE_PATTERN_LENGTH, SHORT_PATTERN);
         }
     }
 
-    /** Creates the guard for a reader, which polls for schema changes. */
-    public static LongTexts ofReader(SQLiteConnection connection, int maxValueBytes) throws SQLException {
-        return new LongTexts(connection, SHORT, maxValueBytes, true, false);
-    }
-
     /**
-     * Creates the guard for a writer. It relies on {@link #forgetSchema} instead of polling, because a node's results
-     * must not depend on its clock.
+     * Creates the guard for the functions that have replacements.
      *
      * @param patterns whether to limit LIKE and GLOB patterns too; replacing these functions changes SQLite's plans
      */
-    public static LongTexts ofWriter(SQLiteConnection connection, int maxValueBytes, boolean patterns)
+    public static LongTexts of(SQLiteConnection connection, CurrentSchema schema, int maxValueBytes, boolean patterns)
             throws SQLException {
-        return new LongTexts(connection, SHORT, maxValueBytes, patterns, true);
+        return new LongTexts(connection, schema, SHORT, maxValueBytes, patterns);
     }
 
     /** Creates a writer's guard for json_patch. Its limit comes on top of the other guard's, and is lifted first. */
-    public static LongTexts ofPatches(SQLiteConnection connection, int maxValueBytes) throws SQLException {
-        return new LongTexts(connection, PATCHES, maxValueBytes, false, true);
+    public static LongTexts ofPatches(SQLiteConnection connection, CurrentSchema schema, int maxValueBytes)
+            throws SQLException {
+        return new LongTexts(connection, schema, PATCHES, maxValueBytes, false);
     }
 
     /** Whether a lowered limit can only cause errors. FTS3 and FTS4 would silently store NULL for a long block. */
     public boolean isLimitSafe() throws SQLException {
-        try (PreparedStatement select = ((Connection) connection).prepareStatement(OLD_FULL_TEXT);
-                ResultSet row = select.executeQuery()) {
-            return !row.next();
-        }
-    }
-
-    /** Makes the next statement read the schema again. Call it when the schema has changed, or a change was undone. */
-    public void forgetSchema() {
-        known = false;
+        return schema.main().objects(SchemaObject.Type.TABLE).stream()
+                .noneMatch(table -> table.name().endsWith("_segdir"));
     }
 
     /**
@@ -159,10 +125,10 @@ public final class LongTexts {
 
     /** Returns the longest text that is safe for the statement, or 0 if it needs no limit. */
     private int statementLimit(String sql) throws SQLException {
-        checkSchema();
+        Map<String, Integer> slow = definitions.get();
         int callLimit = callLimit(sql, functions);
-        if (!definitions.isEmpty()) {
-            callLimit = shorter(callLimit, ofDefinitions(sql, definitions));
+        if (!slow.isEmpty()) {
+            callLimit = shorter(callLimit, ofDefinitions(sql, slow));
         }
         return callLimit < maxValueBytes ? callLimit : 0;
     }
@@ -187,20 +153,23 @@ public final class LongTexts {
         }
     }
 
-    private void checkSchema() throws SQLException {
-        if (known && (isWriter || System.nanoTime() - lookedNanos < POLL_NANOS)) {
-            return;
-        }
-        known = true;
-        lookedNanos = System.nanoTime();
-        if (!isWriter && !hasNewSchema()) {
-            return;
-        }
+    private Map<String, Integer> findSlowDefinitions() throws SQLException {
         Map<String, Integer> found = new HashMap<>();
         Map<String, String> others = new HashMap<>();
-        read(SCHEMA, found, others);
-        if (!found.isEmpty()) {
-            read(REFERRING, found, others);
+        for (SchemaObject object : schema.main().objects()) {
+            if (!object.sql().isEmpty()) {
+                sort(object.isTableOrView() ? object.name() : object.table(), object.sql(), found, others);
+            }
+        }
+        if (found.isEmpty()) {
+            return found;
+        }
+        // Changes of a table may cascade to those that refer to it, so it counts as using them.
+        SchemaReader reader = SchemaReader.of(connection);
+        for (SchemaObject table : schema.main().objects(SchemaObject.Type.TABLE)) {
+            if (AsciiCase.contains(table.sql(), "references")) {
+                reader.cascadingParents(table.name()).forEach(parent -> sort(parent, table.name(), found, others));
+            }
         }
         // A view that uses such a view needs the limit too.
         for (int before = 0; before < found.size(); ) {
@@ -213,40 +182,27 @@ public final class LongTexts {
             });
             others.keySet().removeAll(found.keySet());
         }
-        definitions = found;
-    }
-
-    private boolean hasNewSchema() throws SQLException {
-        try (PreparedStatement select = ((Connection) connection).prepareStatement("PRAGMA schema_version");
-                ResultSet row = select.executeQuery()) {
-            long version = row.next() ? row.getLong(1) : 0;
-            boolean isNew = version != schemaVersion;
-            schemaVersion = version;
-            return isNew;
-        }
+        return found;
     }
 
     /**
-     * Runs a query that returns names with their definitions, and sorts them into two maps.
+     * Puts a name's definition into one of two maps.
      *
-     * @param found receives the length limit of each name whose definition has slow calls
-     * @param others receives the definitions without such calls
+     * @param found receives the length limit if the definition has slow calls
+     * @param others receives a definition without such calls
      */
-    private void read(String query, Map<String, Integer> found, Map<String, String> others) throws SQLException {
-        Queries.forEach(connection, query, row -> {
-            String name =
-                    FROM_A_QUOTE_ON.matcher(AsciiCase.lower(row.getString(1))).replaceFirst("");
-            int callLimit = callLimit(row.getString(2), functions);
-            if (callLimit > 0) {
-                found.merge(name, callLimit, Math::min);
-            } else {
-                others.merge(name, row.getString(2), String::concat);
-            }
-        });
+    private void sort(String name, String definition, Map<String, Integer> found, Map<String, String> others) {
+        String key = FROM_A_QUOTE_ON.matcher(AsciiCase.lower(name)).replaceFirst("");
+        int callLimit = callLimit(definition, functions);
+        if (callLimit > 0) {
+            found.merge(key, callLimit, Math::min);
+        } else {
+            others.merge(key, definition, String::concat);
+        }
     }
 
     private static int shorter(int a, int b) {
-        return a == 0 ? b : b == 0 ? a : Math.min(a, b);
+        return a == 0 || b == 0 ? Math.max(a, b) : Math.min(a, b);
     }
 
     /** Returns the lowest length limit of the calls in a statement, or 0 if it has no slow call. */

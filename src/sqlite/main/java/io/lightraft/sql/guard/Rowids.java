@@ -1,7 +1,7 @@
 package io.lightraft.sql.guard;
 
 import io.lightraft.sql.connection.SqliteConnections;
-import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -16,8 +16,6 @@ import org.sqlite.SQLiteConnection;
 
 /** Finds a name for a table's rowid. Any table may have a column called rowid, which then hides the real one. */
 public final class Rowids {
-
-    public static final List<String> ALIASES = List.of("rowid", "_rowid_", "oid");
 
     /** Lists the columns, and whether each is the rowid: that is the only primary key without an index. */
     private static final String COLUMNS = "SELECT name, pk AND NOT EXISTS(SELECT 1 FROM pragma_index_list(?1, ?2)"
@@ -60,7 +58,7 @@ public final class Rowids {
      * @param schema main or temp
      */
     public static @Nullable String name(Connection connection, String schema, String table) throws SQLException {
-        List<String> free = new ArrayList<>(ALIASES);
+        List<String> free = new ArrayList<>(TableDefinition.ROWID_ALIASES);
         try (PreparedStatement select = connection.prepareStatement(COLUMNS)) {
             select.setString(1, table);
             select.setString(2, schema);
@@ -83,10 +81,5 @@ public final class Rowids {
         // NewRowid has the register of the highest number so far in P3 when the key is AUTOINCREMENT.
         return SqliteConnections.program(connection, sql).stream()
                 .anyMatch(step -> step.opcode().equals("NewRowid") && step.p3() != 0);
-    }
-
-    /** Whether a table's definition has the keyword AUTOINCREMENT, and not just a name or comment with that word. */
-    public static boolean hasAutoincrement(String definition) {
-        return SqlLexer.tokens(definition).stream().anyMatch(token -> token.isWord("AUTOINCREMENT"));
     }
 }

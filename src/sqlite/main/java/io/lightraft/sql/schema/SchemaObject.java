@@ -40,6 +40,11 @@ public record SchemaObject(Type type, String name, String table, int rootPage, S
         return type == Type.TABLE && rootPage > 0;
     }
 
+    /** Whether its definition has the keyword AUTOINCREMENT, and not just a name or comment with that word. */
+    public boolean hasAutoincrement() {
+        return TableDefinition.hasAutoincrement(sql);
+    }
+
     /** Whether a shadow table belongs to this table. Its name is this one's, an underscore, and one more word. */
     public boolean ownsShadow(String shadow) {
         String owner = shadow.substring(0, Math.max(0, shadow.lastIndexOf('_')));

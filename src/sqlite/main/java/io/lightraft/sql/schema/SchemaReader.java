@@ -24,8 +24,9 @@ public final class SchemaReader {
         List<List<@Nullable Object>> rows(String sql, Object... parameters) throws SQLException;
     }
 
-    private static final String OBJECTS =
-            "SELECT type, name, tbl_name, rootpage, coalesce(sql, '') FROM main.sqlite_schema";
+    private static final String OBJECTS = "SELECT type, name, tbl_name, rootpage, coalesce(sql, '') FROM ";
+
+    private static final String NO_ACTION = "NO ACTION";
 
     /** By the value of the column {@code hidden} of {@code PRAGMA table_xinfo}. */
     private static final List<TableColumn.Kind> KINDS = List.of(
@@ -51,22 +52,27 @@ public final class SchemaReader {
 
     /** Returns all objects in the order of their creation, including SQLite's and Lightraft's own. */
     public List<SchemaObject> objects() throws SQLException {
-        return objects(" ORDER BY rowid");
+        return objects("main.sqlite_schema ORDER BY rowid");
+    }
+
+    List<SchemaObject> temporaryObjects() throws SQLException {
+        return objects("temp.sqlite_schema ORDER BY rowid");
     }
 
     /** Returns the table, view or index with that name, or null if there is none. */
     public @Nullable SchemaObject find(String name) throws SQLException {
-        List<SchemaObject> found = objects(" WHERE type <> 'trigger' AND name = ? COLLATE NOCASE", name);
+        List<SchemaObject> found =
+                objects("main.sqlite_schema WHERE type <> 'trigger' AND name = ? COLLATE NOCASE", name);
         return found.isEmpty() ? null : found.get(0);
     }
 
     public List<SchemaObject> triggersOn(String table) throws SQLException {
-        return objects(" WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE", table);
+        return objects("main.sqlite_schema WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE", table);
     }
 
-    private List<SchemaObject> objects(String clause, Object... parameters) throws SQLException {
+    private List<SchemaObject> objects(String from, Object... parameters) throws SQLException {
         List<SchemaObject> objects = new ArrayList<>();
-        for (List<@Nullable Object> row : source.rows(OBJECTS + clause, parameters)) {
+        for (List<@Nullable Object> row : source.rows(OBJECTS + from, parameters)) {
             objects.add(new SchemaObject(type(text(row, 0)), text(row, 1), text(row, 2), number(row, 3), text(row, 4)));
         }
         return objects;
@@ -138,6 +144,14 @@ public final class SchemaReader {
             }
         }
         return List.copyOf(keys.values());
+    }
+
+    /** Returns the tables whose changes cascade to this one, once for each column that refers to them. */
+    public List<String> cascadingParents(String table) throws SQLException {
+        return pragma("foreign_key_list", table).stream() // id, seq, table, from, to, on_update, on_delete
+                .filter(row -> !text(row, 5).equals(NO_ACTION) || !text(row, 6).equals(NO_ACTION))
+                .map(row -> text(row, 2))
+                .toList();
     }
 
     private List<List<@Nullable Object>> pragma(String name, String object) throws SQLException {

@@ -56,6 +56,10 @@ public record TableDefinition(
     }
 
     public boolean hasAutoincrement() {
+        return hasAutoincrement(sql);
+    }
+
+    public static boolean hasAutoincrement(String sql) {
         return SqlLexer.tokens(sql).stream().anyMatch(token -> token.isWord("AUTOINCREMENT"));
     }
 

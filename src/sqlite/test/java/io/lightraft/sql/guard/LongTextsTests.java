@@ -2,6 +2,7 @@ package io.lightraft.sql.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.sql.schema.CurrentSchema;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -56,7 +57,7 @@ class LongTextsTests {
                     CREATE TABLE parent(id INTEGER PRIMARY KEY REFERENCES grandparent ON DELETE CASCADE);
                     CREATE TABLE child(id REFERENCES "parent" ON UPDATE CASCADE, a, b, CHECK (instr(a, b) = 0))""");
 
-            assertThat(LongTexts.ofReader((SQLiteConnection) connection, 1_000_000)
+            assertThat(LongTexts.of((SQLiteConnection) connection, new CurrentSchema(connection), 1_000_000, true)
                             .hasSlowCalls(sql))
                     .isEqualTo(concerned);
         }
